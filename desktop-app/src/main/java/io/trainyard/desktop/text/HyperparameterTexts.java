@@ -79,6 +79,8 @@ public record HyperparameterTexts(Translations texts) {
           "hyperparameter.numbers", several.mostNumbers(), several.min(), several.max());
     } else if (type instanceof Layers) {
       return texts.get("hyperparameter.layers");
+    } else if (type instanceof HyperparameterType.Time) {
+      return texts.get("hyperparameter.time");
     }
     List<String> options =
         type instanceof Choice choice ? choice.options() : List.of("true, false");

@@ -127,6 +127,8 @@ public final class HyperparameterOptions {
     }
     if (type instanceof HyperparameterType.Layers) {
       return "LAYERS";
+    } else if (type instanceof HyperparameterType.Time) {
+      return "TIME|quick|best";
     }
     return type instanceof WholeNumbers ? "N[,N...]" : type instanceof WholeNumber ? "N" : "NUMBER";
   }

@@ -21,6 +21,7 @@ import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.internal.facts.WorkerSentences;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelChoice;
@@ -96,7 +97,9 @@ final class TrainingTextView implements TrainingView {
                 terminal.style().bold(run.runId()),
                 ModelNames.PLAIN.of(run),
                 Words.safe(datasetName.apply(run)),
-                QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
+                TimeText.secondsOf(run.hyperparameters()) > 0
+                    ? "for " + TimeText.in(run.hyperparameters().additional())
+                    : QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
                 run.hyperparameters().batchSize(),
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),

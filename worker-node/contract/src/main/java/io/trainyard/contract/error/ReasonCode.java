@@ -157,6 +157,11 @@ public enum ReasonCode {
   FINE_TUNING_MINUTES,
   /** A default run is long (its minutes, those of a quick run, the options for that). */
   TRAINING_MINUTES,
+  /** More time would give a better model (the minutes of the time "best"). */
+  MORE_TIME,
+  /** A run cannot keep its time budget (the minutes that it needs). */
+  TIME_TOO_SHORT,
+  SEARCH_WITHOUT_TIME,
   SHARED_MINUTES,
   SHARED_EPOCHS,
   MIRRORS,

@@ -11,6 +11,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.label.Tiles;
 import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.DecimalNumber;
@@ -174,6 +175,12 @@ public final class HyperparameterCatalog {
 
   public static final HyperparameterDefinition<Double> BRIGHTNESS =
       since(1, number("brightness", AUGMENTATION, 0.9).onlyFor(not(LabelKind::hasBoxes)));
+
+  public static final HyperparameterDefinition<String> TIME =
+      since(
+          7,
+          new HyperparameterDefinition.Builder<>(
+              "time", STOPPING, new HyperparameterType.Time(), model -> TimeText.STANDARD));
 
   public static final HyperparameterDefinition<Long> PATIENCE =
       since(

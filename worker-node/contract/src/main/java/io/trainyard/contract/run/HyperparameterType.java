@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.internal.layers.PastedText;
+import io.trainyard.contract.internal.text.TimeText;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -172,6 +173,30 @@ public sealed interface HyperparameterType<T> {
     @Override
     public String allowed() {
       return "a preset such as lenet-5, or layers such as \"conv 32, relu, maxpool 2\"";
+    }
+  }
+
+  /**
+   * A time budget such as {@code 1h30m}, or {@code quick}, {@code standard} or {@code best}. In
+   * JSON, it may also be a number of seconds.
+   */
+  record Time() implements HyperparameterType<String> {
+    @Override
+    public Optional<String> fromJson(Object value) {
+      if (value instanceof Number seconds) {
+        return TimeText.ofSeconds(seconds.doubleValue());
+      }
+      return value instanceof String text ? fromText(text) : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> fromText(String text) {
+      return TimeText.canonical(text);
+    }
+
+    @Override
+    public String allowed() {
+      return "quick, standard, best, or a time with its unit from 1s to 168h, such as 30m or 1h30m";
     }
   }
 

@@ -6,6 +6,7 @@ import static io.trainyard.engine.diagnosis.Thresholds.MEMORISED;
 import static io.trainyard.engine.diagnosis.Thresholds.SETTLING_ITERATIONS;
 
 import io.trainyard.contract.internal.layers.LayerSpec.BatchNorm;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -234,7 +235,12 @@ public final class Diagnosis implements TrainingListener {
   private Optional<Finding> endsTooEarly() {
     boolean nearTheEnd = epochs - epochsDone <= ValidationLossCurve.quarterOf(epochs);
     int gain = (int) Math.round(100 * recentGain());
-    return nearTheEnd && !quickRun && gain > 0 && isCutShort(epochs) && moreEpochs(epochs) > 0
+    return nearTheEnd
+            && !quickRun
+            && !isTimed()
+            && gain > 0
+            && isCutShort(epochs)
+            && moreEpochs(epochs) > 0
         ? Optional.of(
             FindingCode.ENDS_TOO_EARLY.with(
                 Remedy.steer(
@@ -245,9 +251,17 @@ public final class Diagnosis implements TrainingListener {
         : Optional.empty();
   }
 
+  private boolean isTimed() {
+    return TimeText.secondsOf(job.hyperparameters()) > 0;
+  }
+
   /** Replaces the finding that a run is too short, if it was meant to be. */
   public Finding unlessQuickRun(Finding tooShort) {
-    Remedy full = Remedy.cloneWith(Map.of(HyperparameterCatalog.EPOCHS.key(), usual.epochs()));
+    Remedy full =
+        Remedy.cloneWith(
+            isTimed()
+                ? Map.of(HyperparameterCatalog.TIME.key(), TimeText.STANDARD)
+                : Map.of(HyperparameterCatalog.EPOCHS.key(), usual.epochs()));
     return quickRun && epochs < usual.epochs()
         ? FindingCode.QUICK_RUN.with(full, epochs, usual.epochs())
         : tooShort;

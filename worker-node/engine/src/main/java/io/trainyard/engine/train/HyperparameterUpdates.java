@@ -45,6 +45,10 @@ final class HyperparameterUpdates {
     return hyperparameters;
   }
 
+  boolean isSteered(SteerableHyperparameter key) {
+    return applied.containsKey(key);
+  }
+
   /** Returns the last applied steering of each hyperparameter. */
   List<AppliedSteering> applied() {
     return List.copyOf(applied.values());

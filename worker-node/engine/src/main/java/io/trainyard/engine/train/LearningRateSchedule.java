@@ -26,10 +26,11 @@ record LearningRateSchedule(String name, double warmupEpochs, long iterationsPer
    * Returns the learning rate of an iteration, which is always above 0.
    *
    * @param peakRate the learning rate that the user has set
-   * @param iteration the iteration, counted from 0; it includes those of a continued run
+   * @param iteration the iteration, counted from 0; it includes those of a continued run. With a
+   *     time budget, it is the same fraction of the epochs as is done of the time
    * @param epochs the number of epochs that are currently planned
    */
-  double rate(double peakRate, long iteration, int epochs) {
+  double rate(double peakRate, double iteration, int epochs) {
     // A clone or a trial can have fewer epochs than the run for which the warm-up was chosen.
     double warmup = name.equals("linear") ? Math.min(warmupEpochs, epochs / 2.0) : warmupEpochs;
     double warmupIterations = warmup * iterationsPerEpoch;

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.budget.BudgetClock;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class ProgressTracker {
   private final EarlyStoppingMonitor earlyStopping;
   private final LossCurve curve;
   private final LearningRateSchedule rates;
+  private final Optional<BudgetClock> budget;
   private @Nullable NetworkSample unreportedSample;
   private int epochsDone;
   private long iteration;
@@ -51,7 +53,8 @@ public final class ProgressTracker {
       EarlyStoppingMonitor earlyStopping,
       LossCurve curve,
       TrainingListener listener,
-      SteeringSource steering) {
+      SteeringSource steering,
+      Optional<BudgetClock> budget) {
     TrainingProgress from = job.startProgress();
     this.listener = listener;
     this.updates =
@@ -59,6 +62,7 @@ public final class ProgressTracker {
             job.hyperparameters(), from.applied(), job.recordedSteering(), steering);
     this.earlyStopping = earlyStopping;
     this.curve = curve;
+    this.budget = budget;
     this.rates =
         LearningRateSchedule.of(
             job.hyperparameters(), job.layout().model(), curve.iterationsPerEpoch());
@@ -87,7 +91,8 @@ public final class ProgressTracker {
         workers,
         earlyStopping.lastImprovement(),
         null,
-        null);
+        null,
+        budget.map(BudgetClock::progress).orElse(null));
   }
 
   public Hyperparameters hyperparameters() {
@@ -115,15 +120,47 @@ public final class ProgressTracker {
   }
 
   public double learningRateAt(long position) {
-    return rates.rate(hyperparameters().learningRate(), position, hyperparameters().epochs());
+    int epochs = hyperparameters().epochs();
+    double scheduled =
+        clock()
+            .map(time -> time.fractionAt(position) * epochs * curve.iterationsPerEpoch())
+            .orElse((double) position);
+    return rates.rate(hyperparameters().learningRate(), scheduled, epochs);
+  }
+
+  /** A user who steers the epochs takes over from the clock. */
+  private Optional<BudgetClock> clock() {
+    return budget.filter(time -> !updates.isSteered(SteerableHyperparameter.EPOCHS));
+  }
+
+  /** Returns the position at which the training is planned to end. */
+  public long endPosition() {
+    return clock()
+        .map(BudgetClock::end)
+        .orElse(hyperparameters().epochs() * curve.iterationsPerEpoch());
+  }
+
+  /** With a time budget, the last of them can be incomplete. */
+  private int plannedEpochs() {
+    return (int) -Math.floorDiv(-endPosition(), curve.iterationsPerEpoch());
   }
 
   boolean isInLastPlannedEpoch() {
-    return epochsDone + 1 >= hyperparameters().epochs();
+    return epochsDone + 1 >= plannedEpochs();
   }
 
   public long iterationsLeftInEpoch() {
-    return curve.iterationsPerEpoch() - epoch.iterations();
+    long left = curve.iterationsPerEpoch() - epoch.iterations();
+    return clock().map(time -> Math.min(left, time.end() - position())).orElse(left);
+  }
+
+  /** Must be called before the batches of the round are added. */
+  void roundDone(int batches) {
+    budget.ifPresent(time -> time.roundDone(position() + batches));
+  }
+
+  void validationDone(double seconds, boolean helpersTrainedOn) {
+    budget.ifPresent(time -> time.validationDone(seconds, helpersTrainedOn));
   }
 
   public long iterationsUntilSteering() {
@@ -133,7 +170,7 @@ public final class ProgressTracker {
   /** Applies a requested change of the number of epochs, and returns whether one is left. */
   public boolean hasNextEpoch() {
     var unused = applySteering(BETWEEN_EPOCHS);
-    return epochsDone < hyperparameters().epochs() && !earlyStopping.isPatienceUsedUp(epochsDone);
+    return epochsDone < plannedEpochs() && !earlyStopping.isPatienceUsedUp(epochsDone);
   }
 
   /** Applies the steering that is due before the next iteration, and returns it. */
@@ -191,7 +228,7 @@ public final class ProgressTracker {
     listener.iterationReported(
         new IterationReport(
             epochsDone + 1,
-            hyperparameters().epochs(),
+            plannedEpochs(),
             iteration,
             totalIterations(),
             point.loss(),
@@ -204,8 +241,7 @@ public final class ProgressTracker {
   }
 
   private long totalIterations() {
-    int remainingEpochs = hyperparameters().epochs() - epochsDone;
-    return iteration - epoch.iterations() + remainingEpochs * curve.iterationsPerEpoch();
+    return iteration + endPosition() - position();
   }
 
   /** Must be called after the epoch's validation, before the next training step. */
@@ -219,7 +255,7 @@ public final class ProgressTracker {
     listener.epochDone(
         new EpochReport(
             epochsDone,
-            earlyStopping.isPatienceUsedUp(epochsDone) ? epochsDone : hyperparameters().epochs(),
+            earlyStopping.isPatienceUsedUp(epochsDone) ? epochsDone : plannedEpochs(),
             iteration,
             lastLoss,
             validation,
@@ -229,7 +265,7 @@ public final class ProgressTracker {
 
   /** Must be called after the last epoch. */
   public void reportIfStoppedEarly(ScoreMetric metric) {
-    int planned = hyperparameters().epochs();
+    int planned = plannedEpochs();
     if (epochsDone < planned) {
       int improvement = Objects.requireNonNull(earlyStopping.lastImprovement());
       listener.stoppedEarly(
@@ -243,7 +279,7 @@ public final class ProgressTracker {
    */
   public TrainingProgress afterDivergence(long divergedIteration, double loss, long keptIteration) {
     return TrainingProgress.atEndOfEpoch(
-        Math.min(epochsDone + 1, hyperparameters().epochs()),
+        Math.min(epochsDone + 1, plannedEpochs()),
         divergedIteration + 1,
         updates.applied(),
         new TrainingProgress.Divergence(divergedIteration, Double.toString(loss), keptIteration),

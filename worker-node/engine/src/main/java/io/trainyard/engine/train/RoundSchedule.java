@@ -66,7 +66,6 @@ final class RoundSchedule {
 
   /** A round ends with its epoch at the latest, or where recorded steering must be replayed. */
   long maxRoundIterations() {
-    long perEpoch = job.iterationsPerEpoch();
-    return Math.min(perEpoch - tracker.position() % perEpoch, tracker.iterationsUntilSteering());
+    return Math.min(tracker.iterationsLeftInEpoch(), tracker.iterationsUntilSteering());
   }
 }

@@ -9,6 +9,7 @@ public final class SuspensionTimer implements StopSignal {
   private final StopSignal stop;
   private final LongSupplier ticker;
   private long blockedNanos;
+  private long totalBlockedNanos;
 
   public SuspensionTimer(StopSignal stop, LongSupplier ticker) {
     this.stop = stop;
@@ -20,7 +21,13 @@ public final class SuspensionTimer implements StopSignal {
     long start = ticker.getAsLong();
     boolean stopRequested = stop.isStopRequested();
     blockedNanos = ticker.getAsLong() - start;
+    totalBlockedNanos += blockedNanos;
     return stopRequested;
+  }
+
+  /** Returns the time of the ticker without all suspensions. */
+  long activeNanos() {
+    return ticker.getAsLong() - totalBlockedNanos;
   }
 
   /** Returns how long the last call of {@link #isStopRequested} blocked. */

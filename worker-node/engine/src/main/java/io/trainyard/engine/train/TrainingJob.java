@@ -12,10 +12,13 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.train.budget.BudgetClock;
+import io.trainyard.engine.train.budget.TrainingBudget;
 import io.trainyard.engine.train.folds.Fold;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Everything that a training needs: the network's layout, the hyperparameters, the data, and the
@@ -29,6 +32,7 @@ import java.util.function.Function;
  * @param recordedSteering the steering that earlier attempts applied; what the state does not
  *     contain is applied again before the same iteration
  * @param groups the items that must stay in the same fold
+ * @param budget if present, the epochs of the hyperparameters are only an expectation
  */
 public record TrainingJob(
     NetworkLayout layout,
@@ -39,7 +43,8 @@ public record TrainingJob(
     Optional<TrainingSnapshot> resumeFrom,
     List<AppliedSteering> recordedSteering,
     ItemGroups groups,
-    Network.Factory networks) {
+    Network.Factory networks,
+    Optional<TrainingBudget> budget) {
   public TrainingJob {
     recordedSteering = List.copyOf(recordedSteering);
     if (training.items() < 1) {
@@ -67,7 +72,8 @@ public record TrainingJob(
         Optional.empty(),
         List.of(),
         ItemGroups.none(training.items(), validation.items()),
-        Network::initialise);
+        Network::initialise,
+        Optional.empty());
   }
 
   /**
@@ -124,7 +130,8 @@ public record TrainingJob(
         resumeFrom,
         recordedSteering,
         newGroups,
-        networks);
+        networks,
+        budget);
   }
 
   public TrainingJob withNetworks(Network.Factory factory) {
@@ -137,7 +144,22 @@ public record TrainingJob(
         resumeFrom,
         recordedSteering,
         groups,
-        factory);
+        factory,
+        budget);
+  }
+
+  public TrainingJob withBudget(TrainingBudget time) {
+    return new TrainingJob(
+        layout,
+        hyperparameters,
+        training,
+        validation,
+        test,
+        resumeFrom,
+        recordedSteering,
+        groups,
+        networks,
+        Optional.of(time));
   }
 
   /** Returns a job that trains this layout from the beginning, on another encoding of the items. */
@@ -209,6 +231,19 @@ public record TrainingJob(
     };
   }
 
+  /** Starts the clock of the budget. The ticker must stand still during suspensions. */
+  Optional<BudgetClock> startClock(LongSupplier ticker) {
+    TrainingProgress from = startProgress();
+    double batch = hyperparameters.batchSize();
+    var size =
+        new BudgetClock.Size(
+            iterationsPerEpoch(), validation.items() / batch, test.items() / batch);
+    long position = from.epochsDone() * iterationsPerEpoch() + from.epoch().iterations();
+    return budget.map(
+        time ->
+            new BudgetClock(time, from.budget(), size, position, hyperparameters.epochs(), ticker));
+  }
+
   public long iterationsPerEpoch() {
     long batch = hyperparameters.batchSize();
     return (training.items() + batch - 1) / batch;
@@ -216,7 +251,16 @@ public record TrainingJob(
 
   private TrainingJob with(Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
     return new TrainingJob(
-        layout, hyperparameters, training, validation, test, state, steering, groups, networks);
+        layout,
+        hyperparameters,
+        training,
+        validation,
+        test,
+        state,
+        steering,
+        groups,
+        networks,
+        budget);
   }
 
   private static void checkPosition(

@@ -80,7 +80,9 @@ public final class TrainingLoop implements RunningTraining {
     this.evaluator = new HeldOutEvaluator(job, network, listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
-    this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
+    this.tracker =
+        new ProgressTracker(
+            job, earlyStopping, curve, listener, steering, job.startClock(stopSignal::activeNanos));
     this.rounds = new Rounds(job, network, tracker, listener, helpers, timer, ticker);
     this.divergence = new DivergenceMonitor(job, network, tracker, earlyStopping);
   }
@@ -177,8 +179,8 @@ public final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> runEpoch() throws IOException {
     if (tracker.iterationsLeftInEpoch() > 0) {
       Optional<TrainingOutcome> outcome = trainEpoch();
+      tracker.completeCurve();
       if (outcome.isPresent()) {
-        tracker.completeCurve();
         return outcome;
       }
     }
@@ -218,6 +220,7 @@ public final class TrainingLoop implements RunningTraining {
       return Optional.of(stopped());
     }
     curve.roundEnded(trained.get(), epochWatch.seconds(), rounds.isAdaptive());
+    tracker.roundDone(trained.get().size());
     for (BatchMetrics batch : trained.get()) {
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
       if (diverged.isEmpty()) {
@@ -298,6 +301,7 @@ public final class TrainingLoop implements RunningTraining {
         evaluator.validateEpoch(isLast, continues ? rounds::serveDuringValidation : null);
     headStartNanos = continues ? evaluator.lastValidationNanos() : 0;
     headStartSeconds += headStartNanos / 1e9;
+    tracker.validationDone(evaluator.lastValidationNanos() / 1e9, continues);
     return result;
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.budget.BudgetProgress;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param divergence null unless this is the network that a diverged training has kept
  * @param inheritedEpoch the epoch of the parameters that this training continues; null after its
  *     start, and if a best epoch is known
+ * @param budget null unless the training has a time budget
  */
 public record TrainingProgress(
     int epochsDone,
@@ -42,7 +44,8 @@ public record TrainingProgress(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WorkerCountChange> workers,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer lastImprovement,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Divergence divergence,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer inheritedEpoch) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer inheritedEpoch,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BudgetProgress budget) {
 
   public static final TrainingProgress NONE = atEndOfEpoch(0, 0, null);
 
@@ -118,7 +121,8 @@ public record TrainingProgress(
         List.of(),
         null,
         divergence,
-        inheritedEpoch);
+        inheritedEpoch,
+        null);
   }
 
   /**
@@ -140,6 +144,7 @@ public record TrainingProgress(
         withinEpoch ? workers : List.of(),
         null,
         null,
+        null,
         null);
   }
 
@@ -158,7 +163,8 @@ public record TrainingProgress(
         workers,
         lastImprovement,
         divergence,
-        inheritedEpoch);
+        inheritedEpoch,
+        budget);
   }
 
   public double itemsPerSecond() {

@@ -1,14 +1,17 @@
 package io.trainyard.node.choice;
 
 import static io.trainyard.contract.run.HyperparameterCatalog.DROPOUT;
+import static io.trainyard.contract.run.HyperparameterCatalog.EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
+import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -24,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the settings of a clone. With other data, another optimizer or another model type, it
- * gets those of a new run with the given settings; see docs/decisions/0053-given-settings.md.
+ * Chooses the settings of a clone. With other data, another optimizer, time or model type, it gets
+ * those of a new run with the given settings; see docs/decisions/0053-given-settings.md.
  *
  * @param recorded the keys that were given for the parent; null if they are unknown
  */
@@ -34,7 +37,16 @@ public record CloneDefaults(
 
   /** The hyperparameters of the clone, the keys of the given ones, and what to tell the user. */
   public record Choice(
-      Hyperparameters settings, @Nullable List<String> given, List<CodedReason> notes) {}
+      Hyperparameters settings, @Nullable List<String> given, List<CodedReason> notes) {
+    /** The time of the changes may be a word, or may not apply, and it decides the epochs. */
+    public RunSpec withItsTime(RunSpec clone) {
+      Hyperparameters untimed = clone.hyperparameters().without(TIME).withEpochs(settings.epochs());
+      return clone.withHyperparameters(
+          TimeText.secondsOf(settings) == 0
+              ? untimed
+              : untimed.with(TIME, settings.get(TIME, clone.model())));
+    }
+  }
 
   /**
    * Returns the choice for the clone.
@@ -50,7 +62,10 @@ public record CloneDefaults(
     boolean otherData = changes.dataset() != null && !isAlike(before.get(), after.get(), kept);
     boolean otherSteps =
         kept.model() != parent.model()
-            || GivenKeys.differing(kept, parent).contains(OPTIMIZER.key());
+            || GivenKeys.differing(kept, parent).contains(OPTIMIZER.key())
+            || changes.additional().containsKey(TIME.key())
+            || (TimeText.secondsOf(kept.hyperparameters()) > 0
+                && after.get().filter(data -> !TimeBudget.appliesTo(kept, data)).isPresent());
     Optional<TrainingData> data = otherData || otherSteps ? after.get() : Optional.empty();
     List<String> given = recorded == null ? null : givenFor(kept, recorded, data);
     RunSpec clone = kept;
@@ -109,6 +124,9 @@ public record CloneDefaults(
           .isPresent()) {
         keys.remove(setting.key());
       }
+    }
+    if (changes.additional().containsKey(TIME.key())) {
+      keys.remove(EPOCHS.key());
     }
     boolean otherModel = kept.model() != parent.model();
     return GivenKeys.union(keys, GivenKeys.of(otherModel, changes.over(TaskRequest.DEFAULTS)));

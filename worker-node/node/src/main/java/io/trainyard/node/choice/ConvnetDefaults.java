@@ -22,12 +22,6 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
   private static final int MIN_SIDE = 24;
   private static final int MAX_SIDE = 160;
   private static final int MIN_ITEMS = 500;
-  private static final int ITEMS_FOR_LARGE_NETWORK = 10_000;
-
-  /** The presets take pictures up to this side; larger ones are halved first. */
-  private static final int PRESET_SIDE = 40;
-
-  private static final String THIN_STAGE = "conv 16, maxpool 2, batchnorm, relu, ";
 
   private static final int BATCH = 128;
   private static final int ITEMS_FOR_WHOLE_BATCH = 2_000;
@@ -53,13 +47,16 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
   private static final double LABEL_SMOOTHING = 0.1;
   private static final double SHIFT = 0.0625;
 
-  /** Units, filters and the layers {@code auto} ask for the classic CNN with its own defaults. */
+  /**
+   * Units, filters and the layers {@code auto} ask for the classic CNN with its own defaults. Grey
+   * pictures get that, too, unless the run has a time budget.
+   */
   boolean applyTo(ModelType model) {
     ItemShape shape = data.shape();
     return model == ModelType.CNN
         && data.kind().canAugment(shape)
         && data.manifest().numberFormat() == NumberFormat.BYTE
-        && shape.pictureChannels() == 3
+        && (shape.pictureChannels() == 3 || given.hasTimeBudget())
         && Math.min(shape.length(0), shape.length(1)) >= MIN_SIDE
         && Math.max(shape.length(0), shape.length(1)) <= MAX_SIDE
         && items() >= MIN_ITEMS
@@ -100,16 +97,11 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
         CodedReason.of(mirrors ? ReasonCode.MIRRORS : ReasonCode.DOES_NOT_MIRROR));
   }
 
-  /** Takes the side of a square of the same area, so that a narrow picture keeps enough rows. */
   private String layers() {
-    LayerPreset preset =
-        items() >= ITEMS_FOR_LARGE_NETWORK ? LayerPreset.CONVNET_LARGE : LayerPreset.CONVNET_SMALL;
-    double side = Math.sqrt(data.shape().length(0) * data.shape().length(1));
-    String front = "whiten stride 2, relu, " + (side > 2 * PRESET_SIDE ? THIN_STAGE : "");
-    return side <= PRESET_SIDE ? preset.key() : preset.text().replace("whiten, relu, ", front);
+    return ConvnetSize.usualFor(items()).layers(data.shape());
   }
 
-  private int epochs() {
+  int epochs() {
     long epochs = Math.round(EPOCHS * Math.pow(ITEMS_FOR_EPOCHS / items(), EPOCHS_POWER));
     return (int) Math.max(MIN_EPOCHS, Math.min(MAX_EPOCHS, epochs));
   }
@@ -121,7 +113,9 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
   /** For large pictures, the usual batch size respects the memory of a worker. */
   private int batchSize(Hyperparameters usual) {
     int size = items() >= ITEMS_FOR_WHOLE_BATCH ? BATCH : BATCH / 2;
-    boolean large = data.shape().length(0) * data.shape().length(1) > 4 * PRESET_SIDE * PRESET_SIDE;
+    boolean large =
+        data.shape().length(0) * data.shape().length(1)
+            > 4 * ConvnetSize.MAX_SIDE * ConvnetSize.MAX_SIDE;
     return large ? Math.min(size, usual.batchSize()) : size;
   }
 

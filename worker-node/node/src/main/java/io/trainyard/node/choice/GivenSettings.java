@@ -3,6 +3,7 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.ModelType;
@@ -60,6 +61,10 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
 
   boolean has(HyperparameterDefinition<?> setting) {
     return values.containsKey(setting.key());
+  }
+
+  boolean hasTimeBudget() {
+    return !TimeText.in(values).equals(TimeText.STANDARD);
   }
 
   String textOr(HyperparameterDefinition<?> setting, String usual) {

@@ -1,5 +1,6 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.contract.run.HyperparameterCatalog.EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.GRADIENT;
 import static io.trainyard.contract.run.HyperparameterCatalog.KEEP;
 import static io.trainyard.contract.run.HyperparameterCatalog.LABEL_SMOOTHING;
@@ -9,12 +10,14 @@ import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 import static io.trainyard.contract.run.HyperparameterCatalog.PATIENCE;
 import static io.trainyard.contract.run.HyperparameterCatalog.SCHEDULE;
 import static io.trainyard.contract.run.HyperparameterCatalog.SHIFT;
+import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
 import static io.trainyard.contract.run.HyperparameterCatalog.WARMUP_EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.WEIGHT_DECAY;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
@@ -34,7 +37,24 @@ public record IdleSettings(RunSpec run, Collection<String> given, TrainingData d
         Stream.of(SettingNote.values())
             .filter(note -> applies(note, layout))
             .map(SettingNote::reason);
-    return Stream.concat(idle, FixedWorkersWarning.of(run, data).stream()).toList();
+    return Stream.of(ofTime(), idle, FixedWorkersWarning.of(run, data).stream())
+        .flatMap(notes -> notes)
+        .toList();
+  }
+
+  private Stream<CodedReason> ofTime() {
+    if (!isTimed()) {
+      return Stream.empty();
+    }
+    int epochs = run.hyperparameters().epochs();
+    CodedReason timed = SettingNote.TIMED.reason(value(TIME), epochs);
+    return epochs < TimeBudget.maxEpochs(run, data)
+        ? Stream.of(timed)
+        : Stream.of(timed, SettingNote.TIME_TO_SPARE.reason(epochs));
+  }
+
+  private boolean isTimed() {
+    return TimeText.secondsOf(run.hyperparameters()) > 0;
   }
 
   private boolean applies(SettingNote note, NetworkLayout layout) {
@@ -58,6 +78,8 @@ public record IdleSettings(RunSpec run, Collection<String> given, TrainingData d
       case IDLE_AVERAGING -> isGiven(MIRROR_AVERAGING, true) && !value(MIRROR);
       case IDLE_PATIENCE -> isGiven(PATIENCE) && value(PATIENCE) >= epochs;
       case IDLE_KEEP -> isGiven(KEEP, "best") && epochs == 1 && !settings.fineTunes();
+      case IDLE_TIME -> isGiven(TIME) && !TimeBudget.appliesTo(run, data);
+      case IDLE_EPOCHS -> isGiven(EPOCHS) && isTimed();
       default -> false;
     };
   }

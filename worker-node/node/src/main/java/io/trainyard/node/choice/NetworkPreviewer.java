@@ -4,6 +4,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.network.NetworkDescription;
@@ -19,7 +20,11 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
       return refused(spec, refusal.problem());
     }
     TrainingTime time = TrainingTime.on(data, cluster).forRun(spec);
-    return describe(spec, time.seconds(spec.model(), spec.hyperparameters()), null);
+    long budget = TimeText.secondsOf(spec.hyperparameters());
+    boolean usesUp =
+        budget > 0 && spec.hyperparameters().epochs() < TimeBudget.maxEpochs(spec, data);
+    return describe(
+        spec, usesUp ? budget : time.seconds(spec.model(), spec.hyperparameters()), null);
   }
 
   private NetworkPreview refused(RunSpec spec, Problem problem) {

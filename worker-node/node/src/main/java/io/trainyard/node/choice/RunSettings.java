@@ -2,6 +2,7 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
@@ -63,6 +64,9 @@ public record RunSettings(ClusterResources cluster) {
       TaskRequest request,
       GivenSettings given,
       @Nullable TrainingData data) {
+    if (given.hasTimeBudget() && data != null) {
+      return withTimeBudget(model, request, given, data);
+    }
     Object trees = request.additional().get(HyperparameterCatalog.TREES.key());
     if (trees != null && data != null && data.hasPicturesOfTable()) {
       RunSpec spec = complete(model, request.without(HyperparameterCatalog.TREES), given, data);
@@ -96,6 +100,31 @@ public record RunSettings(ClusterResources cluster) {
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
   }
 
+  /** A run that cannot follow the clock gets no time, and {@link IdleSettings} says so. */
+  private RunSpec withTimeBudget(
+      @Nullable ModelType model, TaskRequest request, GivenSettings given, TrainingData data) {
+    if (given.ofTrials()) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_HYPERPARAMETER,
+          HyperparameterCatalog.TIME.key(),
+          CodedReason.of(ReasonCode.SEARCH_WITHOUT_TIME));
+    }
+    TaskRequest untimed = request.without(HyperparameterCatalog.TIME);
+    RunSpec asGiven = complete(model, untimed, GivenSettings.of(untimed), data);
+    if (!TimeBudget.appliesTo(asGiven, data)) {
+      return asGiven;
+    }
+    TaskRequest open = untimed.withEpochs(null);
+    RunSpec standard = complete(model, open, GivenSettings.of(open), data);
+    DatasetCompatibility.check(standard, data);
+    TaskRequest rest =
+        standard.model() == ModelType.MLP
+            ? request
+            : request.without(HyperparameterCatalog.ENCODER);
+    return new TimeBudget(data, TrainingTime.on(data, cluster).forRun(standard))
+        .fit(standard, rest.withEpochs(null));
+  }
+
   /** Fits a checked run to the free computers, and adds its time and a quick run to its choice. */
   public RunSpec fitToFreeComputers(RunSpec spec, GivenSettings given, TrainingData data) {
     LongRunNotice notice = new LongRunNotice(data, TrainingTime.on(data, cluster).forRun(spec));
@@ -114,7 +143,7 @@ public record RunSettings(ClusterResources cluster) {
   }
 
   /** A run has a choice only if there is something to say. */
-  private static RunSpec explained(RunSpec spec, UnaryOperator<Recommendation> explanation) {
+  static RunSpec explained(RunSpec spec, UnaryOperator<Recommendation> explanation) {
     ModelChoice before = Objects.requireNonNullElse(spec.choice(), ModelChoice.of(List.of()));
     Recommendation after =
         explanation.apply(new Recommendation(spec.model(), spec.hyperparameters(), before));

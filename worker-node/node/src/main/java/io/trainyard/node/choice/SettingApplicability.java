@@ -70,6 +70,8 @@ record SettingApplicability(TrainingData data, ModelType model, Hyperparameters 
       return defaults.fineTunes() || data.layout(model, defaults).classifiesPictures();
     } else if (setting == HyperparameterCatalog.RECIPE) {
       return !data.kind().columns().isEmpty() && data.embedding(model, defaults).isEmpty();
+    } else if (setting == HyperparameterCatalog.TIME) {
+      return TimeBudget.appliesTo(TaskRequest.DEFAULTS.toSpec(model, defaults), data);
     } else if (setting == HyperparameterCatalog.ENCODER) {
       return Encoder.of(defaults).isPresent();
     }
@@ -81,6 +83,8 @@ record SettingApplicability(TrainingData data, ModelType model, Hyperparameters 
     HyperparameterType<?> type = setting.type();
     if (type instanceof Choice choice) {
       return choice.options();
+    } else if (type instanceof HyperparameterType.Time) {
+      return List.of("1m");
     } else if (type instanceof Layers) {
       boolean detector = data.kind().requiredEncoder().isPresent();
       return List.of(detector ? "conv 2" : model == ModelType.LSTM ? "lstm 2" : "dense 2");

@@ -7,6 +7,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.WARMUP_EPOCHS;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
@@ -26,7 +27,9 @@ record SharedEpochs(TrainingData data, TrainingTime time) {
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     ModelType model = chosen.model();
     Hyperparameters usual = chosen.hyperparameters();
-    if (given.has(EPOCHS) || !isOneNetworkFromScratch(model, usual)) {
+    if (given.has(EPOCHS)
+        || TimeText.secondsOf(usual) > 0
+        || !isOneNetworkFromScratch(model, usual)) {
       return chosen;
     }
     SharingGain.Times times = time.times(model, usual);

@@ -83,7 +83,8 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     requireEnded(parent, "change its number of epochs instead");
     Checkpoint from = request.startsFromBest() ? bestNetwork(parent) : lastCheckpoint(parent);
     int epochs = from.epoch() + request.epochs();
-    Hyperparameters settings = parent.spec().hyperparameters().withEpochs(epochs);
+    Hyperparameters settings =
+        parent.spec().hyperparameters().withEpochs(epochs).without(HyperparameterCatalog.TIME);
     return newRun(parent, settings.withLearningRate(nextRate(parent)), Kind.CONTINUE, from);
   }
 
@@ -109,7 +110,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
                 () -> dataOf(datasetOf(parent)),
                 () -> dataOf(datasetOf(parent, changes)));
     TaskRequest request = changes.over(requestOf(parent, model, choice.settings()));
-    RunSpec spec = request.toSpec(model).derivedFrom(parent.spec());
+    RunSpec spec = choice.withItsTime(request.toSpec(model)).derivedFrom(parent.spec());
     Lineage origin = new Lineage(parent.id(), Kind.CLONE);
     return new NewRun(
         spec, spec.dataset(), origin, null, request.priority(), choice.given(), choice.notes());
@@ -133,7 +134,10 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
    * The settings for a frozen encoder do not suit one that is fine-tuned, nor the other way round.
    */
   private Hyperparameters settingsToChange(Run parent, CloneRequest changes) {
-    Hyperparameters settings = parent.spec().hyperparameters();
+    Hyperparameters own = parent.spec().hyperparameters();
+    // Given epochs take the place of a time budget.
+    Hyperparameters settings =
+        changes.epochs() == null ? own : own.without(HyperparameterCatalog.TIME);
     Object wanted = changes.additional().get(HyperparameterCatalog.FINE_TUNE.key());
     if (wanted == null || wanted.equals(settings.fineTunes())) {
       Object encoder =

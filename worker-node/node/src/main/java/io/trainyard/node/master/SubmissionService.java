@@ -272,6 +272,7 @@ public final class SubmissionService {
         model == null
             || request.epochs() == null
             || request.batchSize() == null
+            || request.additional().containsKey(HyperparameterCatalog.TIME.key())
             || request.additional().containsKey(HyperparameterCatalog.LAYERS.key())
             || request.additional().containsKey(HyperparameterCatalog.FINE_TUNE.key())
             || request.additional().containsKey(HyperparameterCatalog.RECIPE.key())
@@ -292,8 +293,13 @@ public final class SubmissionService {
 
   private RunSpec complete(
       @Nullable ModelType model, TaskRequest request, DatasetFinder.Found known) {
+    // A time budget needs the size of MNIST, also before that is stored.
+    boolean timed = request.additional().containsKey(HyperparameterCatalog.TIME.key());
     return settings.complete(
-        model, request, GivenSettings.of(request), known.stored().orElse(null));
+        model,
+        request,
+        GivenSettings.of(request),
+        (timed ? known.expected() : known.stored()).orElse(null));
   }
 
   private NewRun checked(NewRun run, DatasetFinder.Found known) {

@@ -30,6 +30,10 @@ public enum SettingNote {
   MANY_WORKERS,
   /** Muon trains on fixed workers by the method of 0.6.0. */
   UNSCALED_ROUNDS,
+  /** The run follows the clock (its time budget, the expected epochs). */
+  TIMED,
+  /** The run will probably end before its time (the most epochs that it trains). */
+  TIME_TO_SPARE,
   /** This and the following ones name a setting that has no effect. */
   IDLE_DROPOUT,
   IDLE_GRADIENT,
@@ -41,7 +45,9 @@ public enum SettingNote {
   IDLE_SHIFT,
   IDLE_AVERAGING,
   IDLE_PATIENCE,
-  IDLE_KEEP;
+  IDLE_KEEP,
+  IDLE_TIME,
+  IDLE_EPOCHS;
 
   private static final String PREFIX = "SETTINGS_";
 

@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.facts;
 import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -26,8 +27,19 @@ public record TrainingSentences(Sentences sentences, RunView run) {
         run.steering().stream()
             .filter(steering -> steering.key() == SteerKey.EPOCHS && steering.applied())
             .map(steering -> (int) steering.value())
-            .reduce(run.hyperparameters().epochs(), (earlier, later) -> later);
+            .reduce(unsteeredEpochs(run), (earlier, later) -> later);
     return Math.max(run.begunEpochs(), requested);
+  }
+
+  /** With a time budget, the hyperparameter is only the expectation at the submission. */
+  private static int unsteeredEpochs(RunView run) {
+    RunProgress progress = run.progress();
+    if (TimeText.secondsOf(run.hyperparameters()) == 0) {
+      return run.hyperparameters().epochs();
+    }
+    return run.result() != null
+        ? 0
+        : progress == null ? run.hyperparameters().epochs() : progress.epochs();
   }
 
   public static boolean stoppedEarly(RunView run) {

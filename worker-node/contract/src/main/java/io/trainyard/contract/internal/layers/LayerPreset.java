@@ -19,9 +19,8 @@ public enum LayerPreset {
           + "globalavgpool"),
 
   /** After Page, 2019, and Jordan, 2024: a network that learns small photos in few epochs. */
-  CONVNET_SMALL("whiten, relu, " + stage(24) + stage(64) + stage(64) + "globalmaxpool"),
-
-  CONVNET_LARGE("whiten, relu, " + stage(32) + stage(96) + stage(128) + "globalmaxpool");
+  CONVNET_SMALL(convnet(24, 64, 64)),
+  CONVNET_LARGE(convnet(32, 96, 128));
 
   private final String text;
 
@@ -36,6 +35,11 @@ public enum LayerPreset {
         + ", batchnorm, relu, conv "
         + filters
         + ", batchnorm), relu, ";
+  }
+
+  /** Returns the layers of the presets {@code convnet}, with these filters in the three stages. */
+  public static String convnet(int first, int second, int third) {
+    return "whiten, relu, " + stage(first) + stage(second) + stage(third) + "globalmaxpool";
   }
 
   private static String stage(int filters) {

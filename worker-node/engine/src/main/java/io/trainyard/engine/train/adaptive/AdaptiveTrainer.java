@@ -73,7 +73,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
 
   private double rateAfterItems(double items, double factor) {
     Hyperparameters settings = tracker.hyperparameters();
-    long all = job.iterationsPerEpoch() * settings.epochs();
+    long all = tracker.endPosition();
     long position = Math.min(all - 1, tracker.position() + (long) (items / batchSize));
     boolean decays =
         !settings.get(HyperparameterCatalog.SCHEDULE, job.layout().model()).equals("constant");

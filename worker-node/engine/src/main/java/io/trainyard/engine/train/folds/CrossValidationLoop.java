@@ -79,7 +79,8 @@ public final class CrossValidationLoop implements RunningTraining {
     this.queue = new FoldQueue(trainer, others);
     this.curve = new LossCurve(trainer.plan().items(), trainer.plan().batchSize());
     this.earlyStopping = new EarlyStoppingMonitor(job, null);
-    this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
+    this.tracker =
+        new ProgressTracker(job, earlyStopping, curve, listener, steering, Optional.empty());
     this.workers = new WorkerCountHistory(HelperWorkers.NONE, from.workers());
     this.fallback = new FallbackFolds(job);
     this.stopwatch = new Stopwatch(ticker, 0);

@@ -49,6 +49,10 @@ final class HyperparameterSchemas {
       choice.options().forEach(options::add);
       return schema;
     }
+    if (type instanceof HyperparameterType.Time) {
+      schema.putArray("type").add("string").add("number");
+      return schema;
+    }
     if (type instanceof WholeNumbers numbers) {
       schema.put("type", "array").put("minItems", 1).put("maxItems", numbers.mostNumbers());
       schema

@@ -1,13 +1,18 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.TimeText;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.budget.TrainingBudget;
 import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.node.choice.TimeBudget;
+import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.helper.BatchingConfig;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.FixedHelperCoordinator;
@@ -34,6 +39,16 @@ record AttemptTrainer(
     RunReporter reporter,
     TrainingControl control) {
   private static final Trainer TRAINER = new Trainer(System::nanoTime);
+
+  /** Adds the time budget of the run, if it has one. */
+  static TrainingJob withBudget(
+      TrainingJob job, RunSpec run, TrainingData data, double loadSeconds) {
+    long seconds = TimeText.secondsOf(run.hyperparameters());
+    return seconds == 0
+        ? job
+        : job.withBudget(
+            new TrainingBudget((double) seconds, loadSeconds, TimeBudget.maxEpochs(run, data)));
+  }
 
   TrainingOutcome train(TrainingJob job, TrainingListener listener, HelperPredictions predictions)
       throws IOException {

@@ -310,7 +310,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       outcome =
           new AttemptTrainer(attemptSpec, resources, ledger, reporter, control)
               .train(
-                  job,
+                  AttemptTrainer.withBudget(job, attemptSpec.spec(), data, loadSeconds),
                   new EngineTrainingListener(
                       reporter,
                       control,

@@ -101,7 +101,7 @@ final class RunReporter {
     setProgress(
         previous.phase(),
         epochsDone,
-        previous.epochs(),
+        Math.max(epochsDone, previous.epochs()),
         iteration,
         previous.totalIterations(),
         null,

@@ -1,0 +1,125 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.TimeText;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.TimedRecipes.Recipe;
+import java.util.List;
+
+/**
+ * Chooses the network and the expected epochs for a run's time, on the computers that are free. The
+ * worker then follows the clock, so a wrong estimate costs a little accuracy, and no time.
+ * docs/decisions/0055-time-budget.md has the reasons.
+ */
+public record TimeBudget(TrainingData data, TrainingTime time) {
+  private static final double QUICK_FACTOR = 0.25;
+  private static final double BEST_FACTOR = 5;
+
+  /** Loading, testing and storing leave a shorter run hardly any time to train. */
+  private static final long MIN_QUICK_SECONDS = 20;
+
+  private static final int MAX_EPOCHS_FACTOR = 10;
+  private static final int LOWEST_MAX_EPOCHS = 100;
+
+  /** Returns whether the clock can end this run: it trains one network, and nothing else. */
+  public static boolean appliesTo(RunSpec run, TrainingData data) {
+    Hyperparameters settings = run.hyperparameters();
+    return settings.folds() == 1
+        && !settings.trees()
+        && data.kind().wholeTablePredictor().isEmpty()
+        && Encoder.of(settings).equals(data.kind().requiredEncoder());
+  }
+
+  /** Returns the epochs after which a run ends although it has time left. */
+  public static int maxEpochs(RunSpec run, TrainingData data) {
+    int usual = data.usualFor(run).epochs();
+    return Math.min(
+        Hyperparameters.MAX_EPOCHS, Math.max(LOWEST_MAX_EPOCHS, MAX_EPOCHS_FACTOR * usual));
+  }
+
+  /**
+   * Returns the run with the time of the request.
+   *
+   * @param standard the checked run that the request gives without its time and its epochs
+   */
+  RunSpec fit(RunSpec standard, TaskRequest request) {
+    String wanted = TimeText.in(request.additional());
+    long seconds = seconds(wanted, standard);
+    if (wanted.equals(TimeText.QUICK) && seconds >= seconds(standard)) {
+      return standard;
+    }
+    List<Recipe> recipes = new TimedRecipes(data, standard, request).all();
+    RunSpec chosen = longest(standard, recipes.get(0), seconds);
+    for (Recipe recipe : recipes.subList(1, recipes.size())) {
+      RunSpec larger = longest(standard, recipe, seconds);
+      if (larger.hyperparameters().epochs() >= recipe.minEpochs()
+          && seconds(larger) <= seconds
+          && isAllowed(larger)) {
+        chosen = larger;
+      }
+    }
+    return timed(chosen, seconds);
+  }
+
+  /** Returns the seconds of a time, or those that "quick" or "best" mean for this run. */
+  long seconds(String wanted, RunSpec standard) {
+    return switch (wanted) {
+      case TimeText.QUICK -> rounded(Math.max(MIN_QUICK_SECONDS, QUICK_FACTOR * seconds(standard)));
+      case TimeText.BEST -> rounded(BEST_FACTOR * seconds(standard));
+      default -> TimeText.seconds(wanted);
+    };
+  }
+
+  private long seconds(RunSpec run) {
+    return time.seconds(run.model(), run.hyperparameters());
+  }
+
+  /** An estimate deserves no more digits. */
+  private static long rounded(double seconds) {
+    long unit = seconds < 60 ? 10 : seconds < 600 ? 60 : seconds < 3600 ? 300 : 1800;
+    return Math.min(TimeText.MAX_SECONDS, unit * Math.round(seconds / unit));
+  }
+
+  /** Returns the recipe with the most epochs that fit into the time, but at least one. */
+  private RunSpec longest(RunSpec standard, Recipe recipe, long seconds) {
+    RunSpec longest = standard.withHyperparameters(recipe.settings().apply(1));
+    int tooMany = maxEpochs(longest, data) + 1;
+    while (longest.hyperparameters().epochs() + 1 < tooMany) {
+      int epochs = (longest.hyperparameters().epochs() + tooMany) / 2;
+      RunSpec run = standard.withHyperparameters(recipe.settings().apply(epochs));
+      if (seconds(run) <= seconds) {
+        longest = run;
+      } else {
+        tooMany = epochs;
+      }
+    }
+    return longest;
+  }
+
+  /** A wide network may not fit into the memory of a worker. */
+  private boolean isAllowed(RunSpec run) {
+    try {
+      DatasetCompatibility.check(run, data);
+      return true;
+    } catch (TrainyardException refused) {
+      return false;
+    }
+  }
+
+  private RunSpec timed(RunSpec run, long seconds) {
+    long needed = seconds(run);
+    String text = TimeText.ofSeconds((double) seconds).orElseThrow();
+    RunSpec timed =
+        run.withHyperparameters(run.hyperparameters().with(HyperparameterCatalog.TIME, text));
+    CodedReason warning = CodedReason.of(ReasonCode.TIME_TOO_SHORT, LongRunNotice.minutes(needed));
+    return needed <= Math.max(seconds, 60)
+        ? timed
+        : RunSettings.explained(timed, chosen -> chosen.because(warning));
+  }
+}
