@@ -108,13 +108,12 @@ class PictureDefaultsTest {
   void aLongDefaultNamesTheOptionsOfTheQuickRunThatItOffers() {
     DatasetDefaultsView defaults = settings.defaults(LIKE_CIFAR);
     QuickRun quick = Objects.requireNonNull(Objects.requireNonNull(defaults.recommended()).quick());
-    int epochs = quick.hyperparameters().epochs();
-    TaskRequest typed =
-        TaskRequest.DEFAULTS.withEpochs(epochs).withAdditional(Map.of("layers", "convnet-small"));
+    TaskRequest typed = TaskRequest.DEFAULTS.withAdditional(Map.of("time", "quick"));
 
     assertThat(reason(run(CNN, TaskRequest.DEFAULTS, LIKE_CIFAR)))
-        .contains("Training takes about", "`--layers convnet-small --epochs " + epochs + "`");
-    assertThat(run(CNN, typed, LIKE_CIFAR).hyperparameters()).isEqualTo(quick.hyperparameters());
+        .contains("Training takes about", "`--time quick`", "`--time best`");
+    assertThat(run(CNN, typed, LIKE_CIFAR).hyperparameters().without(HyperparameterCatalog.TIME))
+        .isEqualTo(quick.hyperparameters());
     assertThat(quick.seconds())
         .isLessThan(Objects.requireNonNull(defaults.expected()).recommendedSeconds() / 3);
   }

@@ -274,6 +274,23 @@ class CloneSettingsTest {
         .doesNotContain("optimizer", "layers");
   }
 
+  @Test
+  void aCloneChoosesItsNetworkForAnotherTimeAndDropsTheTimeForEpochsOrFolds() throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges','epochs':3}");
+    Run best = submit(CNN, "{'dataset':'badges','time':'best'}");
+
+    assertThat(settings(cloneOf(parent, "{'time':'best'}"))).isEqualTo(settings(best));
+    assertThat(settings(cloneOf(best, "{}"))).isEqualTo(settings(best));
+    assertThat(settings(cloneOf(best, "{'time':'standard'}")))
+        .isEqualTo(settings(submit(CNN, "{'dataset':'badges'}")));
+    assertThat(choice(best).reason()).contains("not repeatable");
+    for (String changes : List.of("{'epochs':3}", "{'folds':2}")) {
+      Run clone = cloneOf(best, changes);
+      assertThat(settings(clone).additional()).doesNotContainKey("time");
+      assertThat(String.valueOf(clone.spec().choice())).doesNotContain("not repeatable");
+    }
+  }
+
   private static Hyperparameters withoutMirroring(Run run) {
     Hyperparameters rest = settings(run).without(HyperparameterCatalog.MIRROR);
     return TaskRequest.DEFAULTS.toSpec(CNN, rest).hyperparameters();

@@ -1,0 +1,157 @@
+package io.trainyard.node.choice;
+
+import static io.trainyard.contract.run.ModelType.CNN;
+import static io.trainyard.contract.run.ModelType.LSTM;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.internal.text.TimeText;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class TimeBudgetTest {
+  private static final TrainingData LIKE_CIFAR = ExampleData.pictures(60_000, 32, 3);
+
+  private final FakeResources cluster = new FakeResources();
+
+  @Test
+  void moreTimeBuysAWiderNetworkThatStillGetsItsEpochs() {
+    List<RunSpec> runs =
+        Stream.of("1m", "8m", "40m", "5h").map(time -> run(null, time, LIKE_CIFAR)).toList();
+
+    assertThat(runs)
+        .extracting(run -> parameters(run, LIKE_CIFAR))
+        .isSorted()
+        .doesNotHaveDuplicates();
+    for (RunSpec run : runs.subList(1, runs.size())) {
+      long budget = TimeText.secondsOf(run.hyperparameters());
+      assertThat(TrainingTime.on(LIKE_CIFAR, cluster).seconds(CNN, run.hyperparameters()))
+          .isBetween(budget * 3 / 4, budget);
+      assertThat(run.hyperparameters().epochs()).isGreaterThanOrEqualTo(4);
+    }
+  }
+
+  @Test
+  void moreComputersBuyAWiderNetworkInTheSameTime() {
+    RunSpec alone = run(null, "10m", LIKE_CIFAR);
+    cluster.free = new FreeComputers(Collections.nCopies(10, 2), 100);
+
+    RunSpec shared = run(null, "10m", LIKE_CIFAR);
+
+    assertThat(parameters(shared, LIKE_CIFAR)).isGreaterThan(2 * parameters(alone, LIKE_CIFAR));
+    assertThat(shared.hyperparameters().additional()).containsEntry("time", "10m");
+  }
+
+  @Test
+  void quickAndBestBecomeTimesAroundThatOfTheStandardRun() {
+    RunSpec standard = run(null, "standard", LIKE_CIFAR);
+    long seconds = TrainingTime.on(LIKE_CIFAR, cluster).seconds(CNN, standard.hyperparameters());
+
+    assertThat(standard.hyperparameters().additional()).doesNotContainKey("time");
+    assertThat(TimeText.secondsOf(run(null, "quick", LIKE_CIFAR).hyperparameters()))
+        .isBetween(seconds / 6, seconds / 3);
+    assertThat(TimeText.secondsOf(run(null, "best", LIKE_CIFAR).hyperparameters()))
+        .isBetween(4 * seconds, 6 * seconds);
+  }
+
+  @Test
+  void givenSettingsStay() {
+    TaskRequest request =
+        TaskRequest.DEFAULTS
+            .withSeed(3L)
+            .withAdditional(Map.of("time", "40m", "layers", "resnet-8", "shift", 0.2));
+
+    Hyperparameters chosen = run(null, request, LIKE_CIFAR).hyperparameters();
+
+    assertThat(chosen.seed()).isEqualTo(3);
+    assertThat(chosen.additional()).containsAllEntriesOf(request.additional());
+  }
+
+  @Test
+  void greyPicturesGetTheConvnetIfThereIsTimeForIt() {
+    TrainingData digits = ExampleData.drawings(70_000);
+
+    assertThat(run(null, "30s", digits).hyperparameters().additional()).doesNotContainKey("layers");
+    assertThat(run(null, "10m", digits).hyperparameters().additional())
+        .containsEntry("optimizer", "muon");
+  }
+
+  @Test
+  void otherNetworksTrainLongerWithAFallingRateAndSayIfTheyEndSooner() {
+    TrainingData few = ExampleData.drawings(2000);
+
+    RunSpec run = run(LSTM, "5h", few);
+
+    assertThat(run.hyperparameters().additional())
+        .containsEntry("schedule", "cosine")
+        .containsEntry("keep", "best");
+    assertThat(notes(run, few, "time"))
+        .containsExactly(SettingNote.TIMED.code(), SettingNote.TIME_TO_SPARE.code());
+  }
+
+  @Test
+  void modelsThatCannotFollowTheClockKeepTheirSettingsAndSaySo() {
+    for (TrainingData data :
+        List.of(
+            ExampleData.table(500),
+            ExampleData.forecast(),
+            ExampleData.pictures(300, 224, 3),
+            ExampleData.recordings(200, 100))) {
+      RunSpec run = run(null, "30m", data);
+
+      assertThat(run).isEqualTo(run(null, TaskRequest.DEFAULTS, data));
+      assertThat(notes(run, data, "time")).containsExactly(SettingNote.IDLE_TIME.code());
+    }
+  }
+
+  @Test
+  void theTimeWinsOverGivenEpochsWithAWarning() {
+    RunSpec run =
+        run(
+            null,
+            TaskRequest.DEFAULTS.withEpochs(1).withAdditional(Map.of("time", "40m")),
+            LIKE_CIFAR);
+
+    assertThat(run).isEqualTo(run(null, "40m", LIKE_CIFAR));
+    assertThat(notes(run, LIKE_CIFAR, "time", "epochs")).contains(SettingNote.IDLE_EPOCHS.code());
+  }
+
+  @Test
+  void aSearchRefusesATime() {
+    TaskRequest common = TaskRequest.DEFAULTS;
+    GivenSettings varied = GivenSettings.ofTrials(common, Map.of("time", "1m,2m"));
+
+    assertThatThrownBy(() -> cluster.settings().complete(CNN, common, varied, LIKE_CIFAR))
+        .hasMessageContaining("minutes of the whole search");
+  }
+
+  private RunSpec run(@Nullable ModelType model, String time, TrainingData data) {
+    return run(model, TaskRequest.DEFAULTS.withAdditional(Map.of("time", time)), data);
+  }
+
+  private RunSpec run(@Nullable ModelType model, TaskRequest request, TrainingData data) {
+    GivenSettings given = GivenSettings.of(request);
+    RunSpec run = cluster.settings().complete(model, request, given, data);
+    DatasetCompatibility.check(run, data);
+    return cluster.settings().fitToFreeComputers(run, given, data);
+  }
+
+  private static long parameters(RunSpec run, TrainingData data) {
+    return data.layout(run.model(), run.hyperparameters()).parameterCount();
+  }
+
+  private static List<String> notes(RunSpec run, TrainingData data, String... given) {
+    return new IdleSettings(run, List.of(given), data)
+        .warnings().stream().map(CodedReason::code).toList();
+  }
+}
