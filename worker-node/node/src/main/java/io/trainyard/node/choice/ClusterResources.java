@@ -13,6 +13,12 @@ public interface ClusterResources {
 
   FreeComputers freeComputers();
 
+  /**
+   * Returns the {@link io.trainyard.engine.runtime.ProcessorSpeed} of the master, which stands for
+   * all computers.
+   */
+  double processorSpeed();
+
   /** Returns the runs that have succeeded on a dataset, the newest first. */
   Stream<Run> succeededOn(String datasetId);
 

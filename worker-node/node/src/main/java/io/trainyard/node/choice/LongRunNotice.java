@@ -85,7 +85,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
   static boolean isQuick(TrainingData data, RunSpec run) {
     Hyperparameters own = run.hyperparameters();
     Hyperparameters usual = data.usualFor(run);
-    TrainingTime time = new TrainingTime(data, 1, FreeComputers.NONE, List.of());
+    TrainingTime time = new TrainingTime(data, 1, FreeComputers.NONE, List.of(), () -> 1);
     return learnsFromPixels(data, own)
         && own.epochs() < usual.epochs()
         && own.epochs() >= MIN_QUICK_FRACTION * usual.epochs()

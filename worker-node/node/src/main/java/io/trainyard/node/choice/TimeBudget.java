@@ -70,10 +70,16 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   /** Returns the seconds of a time, or those that "quick" or "best" mean for this run. */
   long seconds(String wanted, RunSpec standard) {
     return switch (wanted) {
-      case TimeText.QUICK -> rounded(Math.max(MIN_QUICK_SECONDS, QUICK_FACTOR * seconds(standard)));
+      case TimeText.QUICK -> rounded(quickSeconds(standard));
       case TimeText.BEST -> rounded(BEST_FACTOR * seconds(standard));
       default -> TimeText.seconds(wanted);
     };
+  }
+
+  /** Many computers shorten the epochs, but not what comes before and after them. */
+  private double quickSeconds(RunSpec standard) {
+    long oneEpoch = time.seconds(standard.model(), standard.hyperparameters().withEpochs(1));
+    return Math.max(Math.max(MIN_QUICK_SECONDS, oneEpoch), QUICK_FACTOR * seconds(standard));
   }
 
   private long seconds(RunSpec run) {

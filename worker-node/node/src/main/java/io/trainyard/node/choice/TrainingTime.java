@@ -2,6 +2,7 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.FineTuningRecipe;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -33,7 +35,12 @@ import java.util.stream.Collectors;
  * @param threads those of the computer that would take the run
  * @param earlier the runs that have succeeded on the dataset, the newest first
  */
-record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run> earlier) {
+record TrainingTime(
+    TrainingData data,
+    int threads,
+    FreeComputers free,
+    List<Run> earlier,
+    DoubleSupplier processorSpeed) {
   /** The additional hyperparameters that change how many items a run learns in a second. */
   private static final List<String> OF_SPEED =
       List.of(
@@ -83,11 +90,16 @@ record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run
     FreeComputers free = cluster.freeComputers();
     int threads =
         free.threads().isEmpty() ? cluster.threads().ofOneComputer() : free.threads().get(0);
-    return new TrainingTime(data, threads, free, cluster.succeededOn(data.view().id()).toList());
+    return new TrainingTime(
+        data,
+        threads,
+        free,
+        cluster.succeededOn(data.view().id()).toList(),
+        cluster::processorSpeed);
   }
 
   TrainingTime alone() {
-    return new TrainingTime(data, threads, FreeComputers.NONE, earlier);
+    return new TrainingTime(data, threads, FreeComputers.NONE, earlier, processorSpeed);
   }
 
   /**
@@ -155,17 +167,32 @@ record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run
         measuredSpeed(model, settings)
             .map(speed -> 1 / speed)
             .orElseGet(
-                () -> operationsPerItem(model, settings) / speedUp(settings.folds()) / OPERATIONS);
+                () ->
+                    operationsPerItem(model, settings)
+                        / speedUp(settings.folds())
+                        / operations(settings));
     double training = items(settings) * settings.epochs() * secondsPerItem;
     // A fold is a job for one thread.
     int foldComputers = (settings.folds() + threads - 1) / threads;
     return List.of(
         new Part(OTHER_SECONDS + pretrainedSeconds(settings) / threads, 1, 0),
-        new Part(encoding / threads / OPERATIONS, Integer.MAX_VALUE, SharingGain.JOB_EFFICIENCY),
+        new Part(
+            encoding / threads / operations(settings),
+            Integer.MAX_VALUE,
+            SharingGain.JOB_EFFICIENCY),
         new Part(treeSeconds(settings), foldComputers, SharingGain.JOB_EFFICIENCY),
         settings.folds() > 1
             ? new Part(training, foldComputers, SharingGain.JOB_EFFICIENCY)
             : new Part(training, maxWorkers, SharingGain.TRAINING_EFFICIENCY));
+  }
+
+  /** Only convolutions and detectors are known to follow the speed of the processor. */
+  private double operations(Hyperparameters settings) {
+    boolean convolves =
+        data.kind().canAugment(data.shape()) && LayerSettings.hasOwnLayers(settings.additional());
+    return convolves || data.kind().requiredEncoder().isPresent()
+        ? OPERATIONS * processorSpeed.getAsDouble()
+        : OPERATIONS;
   }
 
   /** Does not count the embeddings of the frozen encoder. Helpers share only training items. */

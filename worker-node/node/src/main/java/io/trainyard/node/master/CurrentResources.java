@@ -2,6 +2,7 @@ package io.trainyard.node.master;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.engine.runtime.ProcessorSpeed;
 import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.ClusterThreads;
 import io.trainyard.node.choice.FreeComputers;
@@ -29,6 +30,11 @@ public record CurrentResources(
   @Override
   public FreeComputers freeComputers() {
     return FreeComputers.of(registry.up());
+  }
+
+  @Override
+  public double processorSpeed() {
+    return ProcessorSpeed.factor();
   }
 
   @Override

@@ -33,6 +33,11 @@ public record OnDemandResources(ClusterResources current, int limit) implements 
   }
 
   @Override
+  public double processorSpeed() {
+    return current.processorSpeed();
+  }
+
+  @Override
   public Stream<Run> succeededOn(String datasetId) {
     return current.succeededOn(datasetId);
   }

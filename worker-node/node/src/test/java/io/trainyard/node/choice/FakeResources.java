@@ -16,6 +16,7 @@ public final class FakeResources implements ClusterResources {
   public boolean offline;
   public FreeComputers free = FreeComputers.NONE;
   int workers = 2;
+  double speed = 1;
   ClusterThreads threads = new ClusterThreads(2, 2, 2);
 
   public RunSettings settings() {
@@ -35,6 +36,11 @@ public final class FakeResources implements ClusterResources {
   @Override
   public FreeComputers freeComputers() {
     return free;
+  }
+
+  @Override
+  public double processorSpeed() {
+    return speed;
   }
 
   @Override

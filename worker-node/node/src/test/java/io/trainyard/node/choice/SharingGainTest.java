@@ -6,6 +6,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.choice.SharingGain.Part;
@@ -102,11 +103,13 @@ class SharingGainTest {
 
   @Test
   void theQuickRunDoesNotGrowWithTheEpochsOfManyComputers() {
-    cluster.free = new FreeComputers(List.of(1), 100);
-    String quick = notice(TaskRequest.DEFAULTS).replaceFirst(".*(`--layers.*`).*", "$1");
     cluster.free = new FreeComputers(Collections.nCopies(10, 1), 100);
 
-    assertThat(notice(TaskRequest.DEFAULTS)).contains("11 epochs instead of 7", quick);
+    Recommendation usual =
+        Objects.requireNonNull(cluster.settings().defaults(PICTURES).recommended());
+
+    assertThat(usual.hyperparameters().epochs()).isEqualTo(11);
+    assertThat(Objects.requireNonNull(usual.quick()).hyperparameters().epochs()).isLessThan(7);
   }
 
   private RunSpec run(TaskRequest request) {

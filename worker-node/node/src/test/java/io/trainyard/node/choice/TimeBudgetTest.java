@@ -53,6 +53,18 @@ class TimeBudgetTest {
   }
 
   @Test
+  void aFasterProcessorBuysAWiderNetworkAndShortensTheOfferedTimes() {
+    RunSpec slow = run(null, "10m", LIKE_CIFAR);
+    long best = TimeText.secondsOf(run(null, "best", LIKE_CIFAR).hyperparameters());
+    cluster.speed = 3;
+
+    assertThat(parameters(run(null, "10m", LIKE_CIFAR), LIKE_CIFAR))
+        .isGreaterThan(parameters(slow, LIKE_CIFAR));
+    assertThat(TimeText.secondsOf(run(null, "best", LIKE_CIFAR).hyperparameters()))
+        .isLessThan(best / 2);
+  }
+
+  @Test
   void quickAndBestBecomeTimesAroundThatOfTheStandardRun() {
     RunSpec standard = run(null, "standard", LIKE_CIFAR);
     long seconds = TrainingTime.on(LIKE_CIFAR, cluster).seconds(CNN, standard.hyperparameters());
