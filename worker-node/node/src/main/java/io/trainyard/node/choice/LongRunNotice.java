@@ -50,11 +50,9 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
     if (seconds < MIN_SECONDS || !learnsFromPixels(data, settings)) {
       return chosen;
     }
-    GivenSettings quickly = given.with(Map.of(HyperparameterCatalog.TIME.key(), TimeText.QUICK));
+
     Hyperparameters timed =
-        new TimeBudget(data, time)
-            .fit(standard, TaskRequest.DEFAULTS.withAdditional(quickly.values()))
-            .hyperparameters();
+        new TimeBudget(data, time).fit(standard, request(given, TimeText.QUICK)).hyperparameters();
     // Released clients submit its epochs and layers.
     QuickRun quick =
         new QuickRun(timed.without(HyperparameterCatalog.TIME), TimeText.secondsOf(timed));
@@ -74,7 +72,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
         && data.kind().requiredEncoder().isEmpty()) {
       return chosen;
     }
-    long best = new TimeBudget(data, time).seconds(TimeText.BEST, standard);
+    long best = new TimeBudget(data, time).seconds(standard, request(given, TimeText.BEST));
     return chosen.because(CodedReason.of(ReasonCode.MORE_TIME, minutes(best)));
   }
 
@@ -94,6 +92,11 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
 
   private static boolean learnsFromPixels(TrainingData data, Hyperparameters settings) {
     return data.kind().canAugment(data.shape()) && Encoder.of(settings).isEmpty();
+  }
+
+  private static TaskRequest request(GivenSettings given, String time) {
+    return TaskRequest.DEFAULTS.withAdditional(
+        given.with(Map.of(HyperparameterCatalog.TIME.key(), time)).values());
   }
 
   static int minutes(long seconds) {

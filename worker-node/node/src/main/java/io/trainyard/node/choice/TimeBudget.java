@@ -7,10 +7,12 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.choice.TimedRecipes.Recipe;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Chooses the network and the expected epochs for a run's time, on the computers that are free. The
@@ -22,7 +24,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   private static final double BEST_FACTOR = 5;
 
   /** Loading, testing and storing leave a shorter run hardly any time to train. */
-  private static final long MIN_QUICK_SECONDS = 20;
+  private static final long MIN_OFFERED_SECONDS = 20;
 
   private static final int MAX_EPOCHS_FACTOR = 10;
   private static final int LOWEST_MAX_EPOCHS = 100;
@@ -50,7 +52,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
    */
   RunSpec fit(RunSpec standard, TaskRequest request) {
     String wanted = TimeText.in(request.additional());
-    long seconds = seconds(wanted, standard);
+    long seconds = seconds(standard, request);
     if (wanted.equals(TimeText.QUICK) && seconds >= seconds(standard)) {
       return standard;
     }
@@ -64,22 +66,25 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
         chosen = larger;
       }
     }
-    return timed(chosen, seconds);
+    return timed(withItsTiles(chosen), seconds);
   }
 
-  /** Returns the seconds of a time, or those that "quick" or "best" mean for this run. */
-  long seconds(String wanted, RunSpec standard) {
-    return switch (wanted) {
-      case TimeText.QUICK -> rounded(quickSeconds(standard));
-      case TimeText.BEST -> rounded(BEST_FACTOR * seconds(standard));
-      default -> TimeText.seconds(wanted);
-    };
-  }
-
-  /** Many computers shorten the epochs, but not what comes before and after them. */
-  private double quickSeconds(RunSpec standard) {
+  /** Returns the seconds of the request's time, or those that "quick" or "best" mean for it. */
+  long seconds(RunSpec standard, TaskRequest request) {
+    String wanted = TimeText.in(request.additional());
+    boolean quick = wanted.equals(TimeText.QUICK);
+    if (!quick && !wanted.equals(TimeText.BEST)) {
+      return TimeText.seconds(wanted);
+    } else if (data.kind().requiredEncoder().isPresent()) {
+      List<Hyperparameters> recipes = new TimedRecipes(data, standard, request).detectors();
+      return rounded(time.seconds(standard.model(), recipes.get(quick ? 0 : recipes.size() - 1)));
+    }
+    // Many computers shorten the epochs, but not what comes before and after them.
     long oneEpoch = time.seconds(standard.model(), standard.hyperparameters().withEpochs(1));
-    return Math.max(Math.max(MIN_QUICK_SECONDS, oneEpoch), QUICK_FACTOR * seconds(standard));
+    return rounded(
+        quick
+            ? Math.max(oneEpoch, QUICK_FACTOR * seconds(standard))
+            : BEST_FACTOR * seconds(standard));
   }
 
   private long seconds(RunSpec run) {
@@ -88,8 +93,9 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
 
   /** An estimate deserves no more digits. */
   private static long rounded(double seconds) {
-    long unit = seconds < 60 ? 10 : seconds < 600 ? 60 : seconds < 3600 ? 300 : 1800;
-    return Math.min(TimeText.MAX_SECONDS, unit * Math.round(seconds / unit));
+    long unit = seconds < 120 ? 10 : seconds < 1200 ? 60 : seconds < 7200 ? 300 : 1800;
+    long rounded = unit * (long) Math.ceil(seconds / unit);
+    return Math.max(MIN_OFFERED_SECONDS, Math.min(TimeText.MAX_SECONDS, rounded));
   }
 
   /** Returns the recipe with the most epochs that fit into the time, but at least one. */
@@ -116,6 +122,18 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
     } catch (TrainyardException refused) {
       return false;
     }
+  }
+
+  /** The choice of a detector describes the encoding of the standard run. */
+  private RunSpec withItsTiles(RunSpec run) {
+    ModelChoice choice = run.choice();
+    if (choice == null || data.kind().requiredEncoder().isEmpty()) {
+      return run;
+    }
+    Stream<CodedReason> tiles =
+        new DetectorRecipes(data).aboutTiles(run.hyperparameters()).stream();
+    return run.withChoice(
+        ModelChoice.of(Stream.concat(choice.codedReasons().stream().limit(1), tiles).toList()));
   }
 
   private RunSpec timed(RunSpec run, long seconds) {

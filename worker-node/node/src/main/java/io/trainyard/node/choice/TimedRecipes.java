@@ -33,7 +33,9 @@ record TimedRecipes(TrainingData data, RunSpec standard, TaskRequest request) {
   List<Recipe> all() {
     GivenSettings given = GivenSettings.of(request);
     ConvnetDefaults convnet = new ConvnetDefaults(data, given);
-    if (!convnet.applyTo(standard.model())) {
+    if (data.kind().requiredEncoder().isPresent()) {
+      return detectors().stream().map(this::detector).toList();
+    } else if (!convnet.applyTo(standard.model())) {
       return List.of(new Recipe(0, this::longer));
     } else if (given.has(LAYERS)) {
       return List.of(new Recipe(0, epochs -> convnet(given, epochs)));
@@ -50,6 +52,18 @@ record TimedRecipes(TrainingData data, RunSpec standard, TaskRequest request) {
               Math.max(2, size.minEpochs(convnet.epochs())), epochs -> convnet(sized, epochs)));
     }
     return recipes;
+  }
+
+  /** Returns the recipes of a detector with the given settings, and their usual epochs. */
+  List<Hyperparameters> detectors() {
+    return new DetectorRecipes(data)
+        .all().stream()
+            .map(recipe -> request.without(TIME).toSpec(standard.model(), recipe).hyperparameters())
+            .toList();
+  }
+
+  private Recipe detector(Hyperparameters usual) {
+    return new Recipe(usual.epochs() / 2.0, usual::withEpochs);
   }
 
   private Hyperparameters convnet(GivenSettings given, int epochs) {

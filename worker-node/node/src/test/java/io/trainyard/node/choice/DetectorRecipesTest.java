@@ -12,9 +12,11 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,30 @@ class DetectorRecipesTest {
     assertThat(recipes.stream().map(recipe -> time.seconds(ModelType.MLP, recipe)))
         .isSorted()
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void quickAndBestChooseTheFirstAndTheLastRecipeAndNameItsTiles() {
+    TrainingData data = boxes(448, 3);
+    List<Hyperparameters> recipes = new DetectorRecipes(data).all();
+
+    RunSpec quick = timed("quick", data);
+    RunSpec best = timed("best", data);
+
+    assertThat(resolution(quick.hyperparameters())).isEqualTo(resolution(recipes.get(0)));
+    assertThat(resolution(best.hyperparameters()))
+        .isEqualTo(resolution(recipes.get(recipes.size() - 1)));
+    assertThat(Objects.requireNonNull(best.choice()).reason()).contains("tiles");
+    assertThat(Objects.requireNonNull(timed("10s", data).choice()).reason()).contains("too short");
+  }
+
+  private static RunSpec timed(String time, TrainingData data) {
+    TaskRequest request = TaskRequest.DEFAULTS.withAdditional(Map.of("time", time));
+    return new FakeResources().settings().complete(null, request, GivenSettings.of(request), data);
+  }
+
+  private static long resolution(Hyperparameters recipe) {
+    return recipe.get(RESOLUTION, ModelType.MLP);
   }
 
   @Test

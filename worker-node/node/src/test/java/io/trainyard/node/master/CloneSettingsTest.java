@@ -275,7 +275,8 @@ class CloneSettingsTest {
   }
 
   @Test
-  void aCloneChoosesItsNetworkForAnotherTimeAndDropsTheTimeForEpochsOrFolds() throws IOException {
+  void aCloneChoosesItsNetworkForAnotherTimeAndDropsTheTimeForEpochsOrAnEncoder()
+      throws IOException {
     Run parent = submit(CNN, "{'dataset':'badges','epochs':3}");
     Run best = submit(CNN, "{'dataset':'badges','time':'best'}");
 
@@ -284,7 +285,7 @@ class CloneSettingsTest {
     assertThat(settings(cloneOf(best, "{'time':'standard'}")))
         .isEqualTo(settings(submit(CNN, "{'dataset':'badges'}")));
     assertThat(choice(best).reason()).contains("not repeatable");
-    for (String changes : List.of("{'epochs':3}", "{'folds':2}")) {
+    for (String changes : List.of("{'epochs':3}", "{'model':'mlp','encoder':'resnet18'}")) {
       Run clone = cloneOf(best, changes);
       assertThat(settings(clone).additional()).doesNotContainKey("time");
       assertThat(String.valueOf(clone.spec().choice())).doesNotContain("not repeatable");
