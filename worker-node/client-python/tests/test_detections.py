@@ -4,7 +4,7 @@ import pytest
 from PIL import Image
 
 import trainyard
-from trainyard import predictions
+from trainyard import detections, predictions
 
 BOX = {"label": "fish", "probability": 0.5, "xmin": 1, "ymin": 2, "xmax": 3, "ymax": 4.5}
 ANSWERS = {
@@ -56,3 +56,13 @@ def test_images_are_numbered_across_small_requests():
 def test_rows_are_refused():
     with pytest.raises(trainyard.TrainyardError, match="takes pictures"):
         predictions.predict(Detector(), "model", [{"width": 1}], strict=False)
+
+
+def test_a_coco_file_names_pictures_by_their_paths_in_the_folder(tmp_path):
+    (tmp_path / "reef").mkdir()
+    (tmp_path / "reef" / "a.png").write_text("")
+
+    def send(method, route, params, files):
+        return SimpleNamespace(content=[name for _, (name, _) in files])
+
+    assert detections.as_coco(SimpleNamespace(send=send), "m", {}, tmp_path) == ["reef/a.png"]

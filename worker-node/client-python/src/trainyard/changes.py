@@ -105,6 +105,9 @@ class Changes:
                 self._add(file, row.get("item") or None, self._label(row, delimiter))
 
     def _add_path(self, given: Path) -> None:
+        if "boxLabel" in self._base:
+            self._add(given, None, None)
+            return
         for file in items_in(given) if given.is_dir() else [given]:
             if self._listed.isdisjoint([file.resolve(), *file.resolve().parents]):
                 label = self._folder_label(given, file) if given.is_dir() else None

@@ -39,6 +39,12 @@ def detect(rest: Rest, route: str, query: Json, new: Any) -> pd.DataFrame:
     return _frame("file", zip(files, about(files), strict=True))
 
 
+def as_coco(rest: Rest, route: str, query: Json, folder: Path) -> bytes:
+    root = folder if folder.is_dir() else folder.parent
+    parts = [("pictures", (f.relative_to(root).as_posix(), f.read_bytes())) for f in _files(folder)]
+    return rest.send("POST", f"{route}/predictions", params=query, files=parts).content
+
+
 def _files(new: Any) -> list[Path]:
     single = new is None or isinstance(new, str | os.PathLike | pd.DataFrame)
     given = [new] if single else list(new)

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from . import explanation, frames, predictions, proposals, rows
+from . import detections, explanation, frames, predictions, proposals, rows
 from .estimate import Estimate
 from .rest import Json, Rest, path
 
@@ -100,6 +100,12 @@ class Model:
         return predictions.predict(
             self._rest, self._route, items, strict, totals, day_first, threshold
         )
+
+    def save_coco(self, folder: str | Path, file: str | Path, threshold: float = 0) -> None:
+        """Saves a detector's boxes for a folder of pictures, to correct in a labelling tool."""
+        query = {"coco": True, "threshold": threshold} if threshold else {"coco": True}
+        coco = detections.as_coco(self._rest, self._route, query, Path(folder).expanduser())
+        Path(file).expanduser().write_bytes(coco)
 
     def propose(self, items: rows.Given) -> pd.DataFrame:
         """Proposes labels, the most doubtful first, for `Cluster.change`.

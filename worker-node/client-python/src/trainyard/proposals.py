@@ -21,10 +21,7 @@ def propose(rest: Rest, route: str, new: Given) -> pd.DataFrame:
     if inputs.get("other", {}).get("type") == "forecast":
         raise TrainyardError("INVALID_REQUEST", "A forecast has no labels to propose.")
     if "boxLabel" in preparation:
-        sentence = (
-            "A detector proposes no labels; save its predictions as COCO with `trainyard predict"
-            " -o answers.coco.json`, and correct them in a labelling tool."
-        )
+        sentence = "A detector proposes no labels; `save_coco` saves boxes for a labelling tool."
         raise TrainyardError("INVALID_REQUEST", sentence)
     if not isinstance(items, pd.DataFrame):
         given = [items] if isinstance(items, str | os.PathLike) else list(items)

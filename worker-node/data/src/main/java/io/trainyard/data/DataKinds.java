@@ -101,8 +101,9 @@ public final class DataKinds {
         manifest.labelFloats() == null
             && manifest.version() == null
             && manifest.testDrawn() == null;
-    return Math.max(
-        plain ? 2 : 3, Math.max(LabelType.of(manifest).format(), of(manifest).format()));
+    LabelType label = LabelType.of(manifest);
+    int least = plain ? 2 : manifest.version() != null && label.kind().hasBoxes() ? 8 : 3;
+    return Math.max(least, Math.max(label.format(), of(manifest).format()));
   }
 
   /** The preparation of a dataset, also of an old table; null for MNIST and most IDX files. */

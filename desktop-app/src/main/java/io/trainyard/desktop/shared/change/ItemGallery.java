@@ -29,6 +29,7 @@ final class ItemGallery extends VBox {
   private final Label keys = LabelFactory.wrapped("", "caption");
   private final Button accept;
   private final Button keep;
+  private final LabelMenu relabel;
   private final FlowPane actions = new FlowPane(6, 4);
 
   ItemGallery(DatasetChanges changes) {
@@ -38,7 +39,7 @@ final class ItemGallery extends VBox {
     this.grid = new ItemGrid(new ItemViews(texts), this::open);
     this.accept = button("accept", () -> decide(Reviews::accept));
     this.keep = button("keep", () -> decide(Reviews::keep));
-    LabelMenu relabel =
+    this.relabel =
         new LabelMenu(changes, texts.get("change.items.relabel"), this::current, this::relabel);
     actions
         .getChildren()
@@ -79,12 +80,13 @@ final class ItemGallery extends VBox {
       action.setDisable(
           count == 0 || !(changeable || action.getStyleClass().contains("items-open")));
     }
-    accept.setVisible(
+    boolean answered =
         stored
             ? grid.source().answered() && !changes.labels().numbers()
-            : changes.runId().isPresent());
-    keep.setVisible(stored);
-    Nodes.setShown(actions, !changes.hasBoxes());
+            : changes.runId().isPresent();
+    accept.setVisible(answered && !changes.hasBoxes());
+    keep.setVisible(stored && !changes.hasBoxes());
+    Nodes.setShown(relabel, !changes.hasBoxes());
     chosen.setText(count == 0 ? "" : texts.get("runs.chosen", count));
     keys.setText(changes.hasBoxes() ? texts.get("change.keys.enlarge") : changes.keysHint(stored));
   }
@@ -163,7 +165,8 @@ final class ItemGallery extends VBox {
           case DELETE, BACK_SPACE -> () -> decide(Reviews::leaveOut);
           default -> name == null ? null : () -> relabel(changes.labels().picked(current(), name));
         };
-    if (action == null) {
+    boolean leavesOut = key == KeyCode.DELETE || key == KeyCode.BACK_SPACE;
+    if (action == null || (changes.hasBoxes() && !leavesOut)) {
       return false;
     }
     action.run();

@@ -104,7 +104,7 @@ record ItemViews(Translations texts) {
     all.add(
         new Column(
             texts.get("change.rightLabel"),
-            150,
+            190,
             item -> new DecisionLine(item, /* withAnswer= */ false)));
     all.addAll(wide.getOrDefault(false, List.of()));
     all.add(text(texts.get("result.item.place"), ListedItem::name, some));

@@ -30,6 +30,7 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import org.kordamp.ikonli.material2.Material2AL;
@@ -49,7 +50,7 @@ public final class NewItemsCard extends VBox {
   private final LabelMenu labelRest;
   private final Button saveLabels;
   private final Button clear;
-  private final Node invitation;
+  private final StackPane invitation = new StackPane();
 
   public NewItemsCard(DatasetChanges changes) {
     super(8);
@@ -66,9 +67,6 @@ public final class NewItemsCard extends VBox {
         new LabelMenu(changes, texts.get("change.labelRest"), () -> "", viewModel::labelTheRest);
     this.saveLabels = Buttons.small(texts.get("change.saveLabels"), this::saveLabels);
     this.clear = Buttons.small(texts.get("change.clear"), viewModel::clear);
-    this.invitation =
-        new EmptyStatePanel(
-            Material2AL.ADD, texts.get("change.invite"), texts.get("change.invite.hint"));
     build();
     viewModel.items().addListener((o, before, now) -> showItems(now));
     viewModel.proposals().proposing().addListener((o, before, now) -> now.ifPresent(this::follow));
@@ -170,12 +168,13 @@ public final class NewItemsCard extends VBox {
     String waiting =
         texts.get(
             model && !changes.labels().numbers() ? "change.open.proposed" : "change.open", open);
+    String done = changes.hasBoxes() ? "change.exports" : "change.allLabelled";
     hint.setText(
         proposing
             ? texts.get("change.proposing")
             : failure
                 .map(cause -> FailureMessage.of(texts, cause).happened())
-                .orElse(open > 0 ? waiting : texts.get("change.allLabelled")));
+                .orElse(open > 0 ? waiting : texts.get(done)));
     hint.setVisible(any || proposing || failure.isPresent());
     progress.setVisible(proposing);
     retry.setVisible(!proposing && !viewModel.proposals().unanswered().isEmpty());
@@ -185,6 +184,10 @@ public final class NewItemsCard extends VBox {
     list.setVisible(any);
     limit.setText(changes.limit().get().orElse(""));
     limit.setVisible(changes.limit().get().isPresent());
+    String how = texts.get(changes.hasBoxes() ? "change.invite.boxes" : "change.invite.hint");
+    invitation
+        .getChildren()
+        .setAll(new EmptyStatePanel(Material2AL.ADD, texts.get("change.invite"), how));
     invitation.setVisible(!any && !proposing && !limit.isVisible());
   }
 

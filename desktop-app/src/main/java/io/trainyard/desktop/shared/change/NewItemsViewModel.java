@@ -48,6 +48,12 @@ final class NewItemsViewModel {
   }
 
   void add(List<Path> given) {
+    if (changes.hasBoxes()) {
+      // Only the master reads the export of a labelling tool, so it stays whole.
+      var exports = given.stream().map(path -> Decision.label(Subject.ofFile(path), null)).toList();
+      changes.change(draft -> draft.with(exports));
+      return;
+    }
     DatasetView dataset = changes.versions().get().orElseThrow().shown();
     List<String> names = changes.labels().names(changes.draft().get());
     List<String> known = Stream.concat(names.stream(), dataset.labels().stream()).toList();

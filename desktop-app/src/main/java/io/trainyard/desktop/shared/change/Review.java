@@ -18,7 +18,7 @@ record Review(
 
   /** The model's answer as a label. Its guess of a number is no better than a known number. */
   Optional<String> proposal() {
-    return renamed(answer)
+    return renamed(changes.hasBoxes() ? null : answer)
         .filter(proposed -> !renamed(label).equals(Optional.of(proposed)))
         .filter(any -> label == null || !changes.labels().numbers());
   }

@@ -119,8 +119,12 @@ final class ChangeList {
         .orElseThrow(() -> row.refusal("names \"" + name + "\", which does not exist"));
   }
 
-  /** Adds those files that no table of labels has named. */
+  /** Adds those files that no table of labels has named. Folders with boxes are sent whole. */
   void addFiles(List<Path> given) {
+    if (LabelType.of(base).kind().hasBoxes()) {
+      given.forEach(export -> add(absolute(export), null, null));
+      return;
+    }
     for (AddedFile found : Additions.of(given, classes)) {
       Path file = absolute(found.path());
       if (Stream.iterate(file, Objects::nonNull, Path::getParent).noneMatch(listed::contains)) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     add codes
  * @param sentence all this in English
  * @param relevance null from masters up to 0.6.0
+ * @param scoreMetric MAP50 for detectors, whose scores are called accuracies; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Improvement(
@@ -37,7 +38,8 @@ public record Improvement(
     int broken,
     List<String> caveats,
     String sentence,
-    @Nullable Relevance relevance) {
+    @Nullable Relevance relevance,
+    @Nullable ScoreMetric scoreMetric) {
   public static final String BETTER = "better";
   public static final String WORSE = "worse";
   public static final String WITHIN_NOISE = "withinNoise";
@@ -57,7 +59,7 @@ public record Improvement(
   /** One of the runs has not succeeded, or its model has been removed. */
   public static final String NO_MODEL = "noModel";
 
-  /** Fewer than 20 items were answered by both. */
+  /** Both answered fewer than 20 items, or fewer than 10 pictures with boxes. */
   public static final String FEW_SHARED_ITEMS = "fewSharedItems";
 
   /**
@@ -66,7 +68,7 @@ public record Improvement(
    */
   public static final String ONLY_MISTAKES = "onlyMistakes";
 
-  /** The gain would be clear, but changes that followed a model's answers can explain it. */
+  /** The difference would be clear, but changes that followed a model's answers can explain it. */
   public static final String OWN_ANSWERS = "ownAnswers";
 
   /** Classes were merged; they count as one for both models. */
@@ -113,6 +115,7 @@ public record Improvement(
         broken,
         caveats,
         sentence,
+        null,
         null);
   }
 
@@ -142,6 +145,7 @@ public record Improvement(
         broken,
         caveats,
         sentence,
-        judged);
+        judged,
+        scoreMetric);
   }
 }

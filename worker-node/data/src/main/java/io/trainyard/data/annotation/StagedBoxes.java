@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.ItemShape;
@@ -58,22 +59,32 @@ public final class StagedBoxes {
     declared.addAll(classes);
   }
 
+  /** Notes the boxes of the next item of a split. */
+  public void add(Split split, NamedBoxes boxes) {
+    part(split).add(boxes.numbered(numbering::numberOf));
+  }
+
   /**
-   * Notes the boxes of the next item of a split.
+   * Returns the boxes of a picture.
    *
    * @param place where the picture lies in the item
    * @throws UnreadablePictureException if the picture is to be left out
    */
-  public void add(
-      Split split, String name, Annotation annotation, UprightSize size, BoundingBox place)
+  public NamedBoxes read(String name, Annotation annotation, UprightSize size, BoundingBox place)
       throws UnreadablePictureException {
+    List<String> names = new ArrayList<>();
     List<ClassBox> boxes = new ArrayList<>();
     List<ClassBox> crowds = new ArrayList<>();
     for (DrawnBox box : new UprightBoxes(notes).of(annotation, size, name)) {
       BoundingBox bounds = box.bounds().mapped(BoundingBox.WHOLE, place);
-      (box.isCrowd() ? crowds : boxes).add(new ClassBox(numbering.numberOf(box.name()), 1, bounds));
+      (box.isCrowd() ? crowds : boxes).add(new ClassBox(names.size(), 1, bounds));
+      names.add(box.name());
     }
-    part(split).add(new PictureBoxes(place, boxes, crowds));
+    return new NamedBoxes(new PictureBoxes(place, boxes, crowds), names);
+  }
+
+  public List<String> notes() {
+    return notes.sentences();
   }
 
   /** Gives the staged items their boxes. Throws INVALID_DATASET if none is trained on. */
@@ -93,19 +104,8 @@ public final class StagedBoxes {
     return staged.relabelled(
         balance,
         new LabelCodec.Floats(values),
-        (split, item) -> sorted(part(split).get(item), positions).toLabel(values),
+        (split, item) -> part(split).get(item).renumbered(at -> positions[at]).toLabel(values),
         warnings(balance, staged.training().itemShape()));
-  }
-
-  private static PictureBoxes sorted(PictureBoxes label, int[] positions) {
-    return new PictureBoxes(
-        label.picture(), sorted(label.boxes(), positions), sorted(label.crowds(), positions));
-  }
-
-  private static List<ClassBox> sorted(List<ClassBox> boxes, int[] positions) {
-    return boxes.stream()
-        .map(box -> new ClassBox(positions[box.classIndex()], 1, box.bounds()))
-        .toList();
   }
 
   private List<String> warnings(ClassCounts balance, ItemShape item) {

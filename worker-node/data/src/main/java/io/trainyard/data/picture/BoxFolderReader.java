@@ -1,23 +1,34 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.data.annotation.AnnotatedArchive;
+import io.trainyard.data.annotation.StagedBoxes;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.folder.BoxFiles;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.io.function.IOTriConsumer;
 
 /** Reads a zip archive of pictures with boxes, for object detection. Blocking. */
 public final class BoxFolderReader implements DataReader {
@@ -39,13 +50,40 @@ public final class BoxFolderReader implements DataReader {
       throw BoxRefusal.NONE.of(upload.file().name());
     }
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
-      return read(upload, zip, withBoxes(zip, upload));
+      return read(upload, zip, withBoxes(zip, upload.folder()));
     }
   }
 
-  private static AnnotatedArchive withBoxes(UntrustedZipFile zip, Upload upload)
+  /** Passes on the path, pixels and boxes of more pictures for a dataset. Returns notes. */
+  public static List<String> readAdded(
+      DatasetFile file,
+      DatasetManifest dataset,
+      Path scratch,
+      IOTriConsumer<String, byte[], NamedBoxes> to)
       throws IOException {
-    AnnotatedArchive archive = new AnnotatedArchive(zip, upload.folder());
+    if (!UntrustedZipFile.startsLikeOne(file)) {
+      throw BoxRefusal.NONE.of(file.name());
+    }
+    var preparation = (PicturePreparation) Objects.requireNonNull(dataset.preparation());
+    PictureSize size = new PictureSize(dataset.itemShape().get(0), dataset.itemShape().get(1));
+    StagedBoxes boxes = new StagedBoxes(/* merge= */ false);
+    DatasetFaults faults = new DatasetFaults();
+    List<String> notes = new ArrayList<>();
+    try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
+      var all = BoxStaging.list(zip, withBoxes(zip, scratch).pictures(faults, notes), false);
+      var unused = BoxStaging.measure(all, notes);
+      new BoxStaging.Reading(preparation, size, boxes, faults)
+          .readAll(all, (own, item, label) -> to.accept(own.path().whole(), item.pixels(), label));
+    }
+    notes.addAll(boxes.notes());
+    if (faults.count() > 0) {
+      notes.add(ImportNote.ADDED_FAULTY.sentence(faults.count(), faults.first().get(0).words()));
+    }
+    return notes;
+  }
+
+  private static AnnotatedArchive withBoxes(UntrustedZipFile zip, Path folder) throws IOException {
+    AnnotatedArchive archive = new AnnotatedArchive(zip, folder);
     if (archive.hasBoxes()) {
       return archive;
     }
@@ -93,7 +131,7 @@ public final class BoxFolderReader implements DataReader {
           staging.add(zip, archive, /* test= */ false);
           if (upload.test().isPresent()) {
             try (UntrustedZipFile test = UntrustedZipFile.open(upload.test().get())) {
-              staging.add(test, withBoxes(test, upload), /* test= */ true);
+              staging.add(test, withBoxes(test, upload.folder()), /* test= */ true);
             }
           }
           return staging.toDataset();

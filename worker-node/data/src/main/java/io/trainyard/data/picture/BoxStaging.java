@@ -1,9 +1,12 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.internal.converter.HeifConverter;
+import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.data.annotation.AnnotatedArchive;
 import io.trainyard.data.annotation.Annotation;
 import io.trainyard.data.annotation.BoxReading;
@@ -25,6 +28,7 @@ import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
 import io.trainyard.data.picture.folder.UnpackedSizeLimit;
+import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +38,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.function.IOTriConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Stages the pictures of archives with their boxes. Blocking; not thread-safe. */
 final class BoxStaging {
@@ -43,10 +49,13 @@ final class BoxStaging {
   private final PictureStaging pictures;
   private final StagedBoxes boxes;
   private final UploadOptions options;
+  private @Nullable PictureSize size;
 
-  private record Annotated(PictureArchive.Picture file, Annotation annotation) {}
+  record Annotated(PictureArchive.Picture file, Annotation annotation) {}
 
   private record Decoded(Fitted item, UprightSize size) {}
+
+  interface Receiver extends IOTriConsumer<PictureArchive.Picture, Fitted, NamedBoxes> {}
 
   private record Sample(List<Annotated> all) implements PendingPictures {
     @Override
@@ -79,11 +88,29 @@ final class BoxStaging {
 
   /** Takes the training archive first. The paths of test pictures begin with their archive. */
   void add(UntrustedZipFile zip, AnnotatedArchive archive, boolean test) throws IOException {
-    UnpackedSizeLimit limit = new UnpackedSizeLimit(zip.file(), Files.size(zip.file().path()));
     zip.note().ifPresent(files.notes()::add);
     boxes.declare(archive.declaredClasses());
+    List<Annotated> all = list(zip, archive.pictures(files.faults(), files.notes()), test);
+    List<BoxReading.Measured> sample = measure(all, files.notes());
+    if (size == null) {
+      size = size(sample);
+      pictures.useSize(size);
+      pictures.prepareFor(new Sample(all)).ifPresent(files.notes()::add);
+    }
+    new Reading(pictures.preparation(), size, boxes, files.faults()).readAll(all, this::add);
+  }
+
+  private void add(PictureArchive.Picture file, Fitted item, NamedBoxes label) throws IOException {
+    boxes.add(file.place().split(), label);
+    pictures.add(file, Optional.of(item));
+  }
+
+  static List<Annotated> list(
+      UntrustedZipFile zip, List<AnnotatedArchive.Picture> pictures, boolean test)
+      throws IOException {
+    UnpackedSizeLimit limit = new UnpackedSizeLimit(zip.file(), Files.size(zip.file().path()));
     List<Annotated> all = new ArrayList<>();
-    for (AnnotatedArchive.Picture own : archive.pictures(files.faults(), files.notes())) {
+    for (AnnotatedArchive.Picture own : pictures) {
       ArchivePath path =
           test ? ArchivePath.parse(zip.file().name() + "/" + own.path().whole()) : own.path();
       SplitAndClass place =
@@ -93,21 +120,12 @@ final class BoxStaging {
               new PictureArchive.Picture(path, place, zip, own.entry(), limit, new AtomicBoolean()),
               own.annotation()));
     }
-    List<BoxReading.Measured> sample = measure(new Sample(all));
-    BoxReading.correct(all.stream().map(Annotated::annotation).toList(), sample, files.notes());
-    if (!test) {
-      pictures.useSize(size(sample));
-      pictures.prepareFor(new Sample(all)).ifPresent(files.notes()::add);
-    }
-    new PictureBatches<Annotated, Decoded>(
-            pictures::batchSize,
-            this::decode,
-            this::add,
-            (picture, why) -> pictures.leaveOut(picture.file, why))
-        .readAll(all);
+    return all;
   }
 
-  private static List<BoxReading.Measured> measure(Sample all) throws IOException {
+  /** Measures some pictures, and corrects the layout of all boxes if they do not fit these. */
+  static List<BoxReading.Measured> measure(List<Annotated> all, List<String> notes)
+      throws IOException {
     List<BoxReading.Measured> measured = new ArrayList<>();
     new PictureBatches<Annotated, UprightSize>(
             () -> PictureBatches.MAX_PICTURES,
@@ -117,7 +135,8 @@ final class BoxStaging {
             (picture, size) -> measured.add(new BoxReading.Measured(picture.annotation, size)),
             // It is reported when all pictures are read.
             (picture, why) -> {})
-        .readAll(all.some(SAMPLES));
+        .readAll(new Sample(all).some(SAMPLES));
+    BoxReading.correct(all.stream().map(Annotated::annotation).toList(), measured, notes);
     return measured;
   }
 
@@ -142,38 +161,50 @@ final class BoxStaging {
     return chosen;
   }
 
-  private Decoded decode(Annotated picture) throws IOException, UnreadablePictureException {
-    return PictureMemory.withConvertedFile(
-        picture.file.bytes(),
-        picture.file::unpack,
-        file -> HeifPictures.convert(file, HeifConverter.INSTALLED),
-        file ->
-            PictureDecoder.decode(
-                file,
-                pictures.preparation(),
-                picture.file.limit(),
-                upright ->
-                    new Decoded(
-                        pictures.fit(upright),
-                        new UprightSize(
-                            upright.width(), upright.height(), ExifOrientation.of(file)))));
-  }
+  /** Brings pictures and their boxes to the size of the items. */
+  record Reading(
+      PicturePreparation preparation, PictureSize size, StagedBoxes boxes, DatasetFaults faults) {
+    void readAll(List<Annotated> all, Receiver receiver) throws IOException {
+      new PictureBatches<Annotated, Decoded>(
+              () -> PictureStaging.batchSize(size),
+              this::decode,
+              (picture, decoded) -> add(picture, decoded, receiver),
+              this::leaveOut)
+          .readAll(all);
+    }
 
-  private void add(Annotated picture, Decoded decoded) throws IOException {
-    PictureSize item = decoded.item.size();
-    BoundingBox place =
-        PaddedPicture.placeOf(
-            decoded.size.width(), decoded.size.height(), ItemShape.of(item.rows(), item.columns()));
-    try {
-      boxes.add(
-          picture.file.place().split(),
-          picture.file.path().whole(),
-          picture.annotation,
-          decoded.size,
-          place);
-      pictures.add(picture.file, Optional.of(decoded.item));
-    } catch (UnreadablePictureException why) {
-      pictures.leaveOut(picture.file, why);
+    private Decoded decode(Annotated picture) throws IOException, UnreadablePictureException {
+      return PictureMemory.withConvertedFile(
+          picture.file.bytes(),
+          picture.file::unpack,
+          file -> HeifPictures.convert(file, HeifConverter.INSTALLED),
+          file ->
+              PictureDecoder.decode(
+                  file,
+                  preparation,
+                  picture.file.limit(),
+                  upright ->
+                      new Decoded(
+                          PictureStaging.fit(upright, size, /* grey= */ false),
+                          new UprightSize(
+                              upright.width(), upright.height(), ExifOrientation.of(file)))));
+    }
+
+    private void add(Annotated picture, Decoded decoded, Receiver receiver) throws IOException {
+      ItemShape item = ItemShape.of(size.rows(), size.columns());
+      BoundingBox place = PaddedPicture.placeOf(decoded.size.width(), decoded.size.height(), item);
+      String path = picture.file.path().whole();
+      try {
+        NamedBoxes label = boxes.read(path, picture.annotation, decoded.size, place);
+        receiver.accept(picture.file, decoded.item, label);
+      } catch (UnreadablePictureException why) {
+        leaveOut(picture, why);
+      }
+    }
+
+    private void leaveOut(Annotated picture, UnreadablePictureException why) {
+      String path = picture.file.path().toString();
+      faults.add(DatasetFault.ofFile(path, String.valueOf(why.getMessage())));
     }
   }
 

@@ -99,21 +99,26 @@ final class PictureStaging {
 
   /** Returns how many pictures may be fitted before they are added. The first may set the size. */
   int batchSize() {
-    if (size == null) {
-      return 1;
-    }
+    return size == null ? 1 : batchSize(size);
+  }
+
+  static int batchSize(PictureSize size) {
     long fitting = BATCH_BYTES / RgbPixels.CHANNELS / size.rows() / size.columns();
     return (int) Math.max(1, Math.min(PictureBatches.MAX_PICTURES, fitting));
   }
 
   /** Changes nothing, so several threads may call it while no picture is added. */
   Fitted fit(DecodedPicture decoded) {
+    return fit(decoded, size, options.grey());
+  }
+
+  static Fitted fit(DecodedPicture decoded, @Nullable PictureSize size, boolean grey) {
     RgbPixels picture = decoded.pixels();
     PictureSize own = new PictureSize(picture.rows(), picture.columns());
     PictureSize used = size == null ? ItemSizeChoice.choose(List.of(own), 1) : size;
     RgbPixels item = PictureScaling.fit(FIT, used, picture);
     return new Fitted(
-        options.grey() ? item.grey() : item.rgb(),
+        grey ? item.grey() : item.rgb(),
         used,
         !own.equals(used),
         item.isColoured(),

@@ -11,6 +11,7 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.assessment.StoredPredictions.Entry;
 import io.trainyard.engine.detection.score.BoxThreshold;
 import io.trainyard.engine.detection.score.DetectorScores;
 import io.trainyard.engine.detection.score.MissedObjects;
@@ -18,9 +19,11 @@ import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -68,8 +71,19 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
             scores.mistakes(),
             /* doubtfulLabels= */ ItemPage.EMPTY,
             /* columns= */ List.of());
-    return new Assessor.Result(
-        assessment, StoredPredictions.of(training.job(), ScoreMetric.F1, scores.numberedObjects()));
+    List<Entry> answers = test.stream().map(this::stored).toList();
+    return new Assessor.Result(assessment, new StoredPredictions(ScoreMetric.MAP50, answers));
+  }
+
+  /** Keeps the label and the outputs, of which a float needs only half the digits of a double. */
+  private Entry stored(HeldOutPrediction item) {
+    return new Entry(
+        training.job().groups().position(item.split(), item.index()),
+        training.groupOf(item.position()),
+        Arrays.stream(item.label()).boxed().toList(),
+        IntStream.range(0, item.outputs().length)
+            .mapToObj(i -> Double.valueOf(Float.toString(item.outputs()[i])))
+            .toList());
   }
 
   /** Advice about the data would mislead if the network has not learned them. */

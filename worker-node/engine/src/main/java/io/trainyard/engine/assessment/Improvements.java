@@ -28,6 +28,10 @@ public final class Improvements {
             ""));
   }
 
+  static String outcome(double low, double high) {
+    return low > 0 ? Improvement.BETTER : high < 0 ? Improvement.WORSE : Improvement.WITHIN_NOISE;
+  }
+
   static Improvement addTo(Improvement improvement) {
     return new Improvement(
         improvement.outcome(),
@@ -40,6 +44,8 @@ public final class Improvements {
         improvement.fixed(),
         improvement.broken(),
         improvement.caveats(),
-        ImprovementSentences.PLAIN.of(improvement));
+        ImprovementSentences.PLAIN.of(improvement),
+        /* relevance= */ null,
+        improvement.scoreMetric());
   }
 }

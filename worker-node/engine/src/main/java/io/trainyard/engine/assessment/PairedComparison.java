@@ -21,8 +21,7 @@ public final class PairedComparison {
   private static final double MOSTLY_MISTAKES = 0.8;
 
   /** The z-score of a 95 % interval, widened because each prediction also depends on a training. */
-  private static final double Z_SCORE =
-      1.96 * Math.sqrt(ConfidenceIntervalEstimator.FOLD_DEPENDENCE);
+  static final double Z_SCORE = 1.96 * Math.sqrt(ConfidenceIntervalEstimator.FOLD_DEPENDENCE);
 
   private final ScoreMetric metric;
   private final StoredPredictions before;
@@ -122,7 +121,7 @@ public final class PairedComparison {
         gain + margin >= 0 ? gain + margin : Math.min(0, gain + margin + selectionBias(before));
     return Improvements.addTo(
         new Improvement(
-            low > 0 ? Improvement.BETTER : high < 0 ? Improvement.WORSE : Improvement.WITHIN_NOISE,
+            Improvements.outcome(low, high),
             sinceRunId,
             pairs.size(),
             score(before),

@@ -32,7 +32,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
    * @param position the position of the item, counted through all splits; -1 if it was removed
    *     since
    * @param label the label, as {@link ScoredPrediction#labelValues} gives it
-   * @param answer the prediction in the same form
+   * @param answer the prediction in the same form; for the mAP50, the outputs
    * @param judged the prediction with its probabilities, which thresholds need; present only for
    *     two classes, and since 0.5.0
    */
@@ -49,10 +49,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
   }
 
   static StoredPredictions of(TrainingJob job, List<ScoredPrediction> judged) {
-    return of(job, job.layout().target().metric(), judged);
-  }
-
-  static StoredPredictions of(TrainingJob job, ScoreMetric metric, List<ScoredPrediction> judged) {
+    ScoreMetric metric = job.layout().target().metric();
     boolean twoClasses = metric == ScoreMetric.ACCURACY && job.layout().target().classCount() == 2;
     ItemGroups groups = job.groups();
     return new StoredPredictions(

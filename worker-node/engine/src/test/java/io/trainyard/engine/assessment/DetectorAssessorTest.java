@@ -77,18 +77,26 @@ class DetectorAssessorTest {
   }
 
   @Test
-  void twoDetectorsAreComparedPictureByPicture() throws IOException {
-    StoredPredictions before =
-        assess(0.5, pictures(Split.TEST, 30, 28)).orElseThrow().predictions();
-    StoredPredictions after = assess(0.7, pictures(Split.TEST, 30, 28)).orElseThrow().predictions();
+  void twoDetectorsAreComparedByTheirStoredBoxes() throws IOException {
+    Improvement better = compare(answers(30, 15), answers(30, 28));
 
-    Improvement improvement =
-        new PairedComparison(
-                StoredPredictions.read(before.bytes()), after, PairedComparison.History.NONE)
-            .improvement("earlier", List.of());
+    assertThat(better.outcome()).isEqualTo(Improvement.BETTER);
+    assertThat(better.sentence()).contains("the mAP50 changes by +", "13 pictures better, 0 worse");
+    assertThat(compare(answers(30, 28), answers(30, 15)).outcome()).isEqualTo(Improvement.WORSE);
+    assertThat(compare(answers(30, 24), answers(30, 28)).outcome())
+        .isEqualTo(Improvement.WITHIN_NOISE);
+    assertThat(compare(answers(9, 0), answers(30, 30)).caveats())
+        .containsExactly(Improvement.FEW_SHARED_ITEMS);
+  }
 
-    assertThat(improvement.outcome()).isEqualTo(Improvement.BETTER);
-    assertThat(improvement.fixed()).isEqualTo(30);
+  private static StoredPredictions answers(int count, int found) throws IOException {
+    return StoredPredictions.read(
+        assess(0.7, pictures(Split.TEST, count, found)).orElseThrow().predictions().bytes());
+  }
+
+  private static Improvement compare(StoredPredictions before, StoredPredictions after) {
+    return new DetectorComparison(before, after, at -> at, at -> at, 2)
+        .improvement("earlier", List.of());
   }
 
   /** Each picture has one object and one false positive. */

@@ -5,7 +5,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.List;
 
-/** Why files give no dataset with boxes, or such a dataset cannot be changed. */
+/** Why files give no dataset with boxes, or why such a dataset cannot take a change. */
 public enum BoxRefusal {
   /** The upload has no boxes in a known format (its name). */
   NONE,
@@ -24,7 +24,8 @@ public enum BoxRefusal {
   NONE_TO_TRAIN,
   /** An option does not apply to boxes (its field). */
   OPTION,
-  NO_VERSIONS;
+  /** A change gives or confirms a label, although boxes come only with their pictures. */
+  LABEL;
 
   public String code() {
     return "BOXES_" + name();

@@ -33,11 +33,6 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   }
 
   @Override
-  public boolean hasVersions() {
-    return false;
-  }
-
-  @Override
   public boolean canBeExplained() {
     return false;
   }
@@ -65,7 +60,6 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
     List<Integer> shape = manifest.itemShape();
     boolean coloured = shape.size() == 3 && shape.get(2) == 3;
     return values != null
-        && manifest.version() == null
         && coloured
         && IntStream.rangeClosed(1, PredictedObjects.MAX_BOXES)
             .map(PictureBoxes::valuesFor)
@@ -99,6 +93,11 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   @Override
   public String text(double[] label) {
     return countsOf(classesOf(label).mapToObj(names::get));
+  }
+
+  @Override
+  public String exactText(double[] label) {
+    return new NamedBoxes(PictureBoxes.ofLabel(label), names).text();
   }
 
   @Override

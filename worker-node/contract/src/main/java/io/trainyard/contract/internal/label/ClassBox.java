@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.label;
 import io.trainyard.contract.detection.BoundingBox;
 import java.nio.FloatBuffer;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -45,6 +46,14 @@ public record ClassBox(int classIndex, double probability, BoundingBox bounds) {
     return boxes.stream()
         .map(box -> box.with(box.bounds.clippedTo(picture)))
         .filter(box -> box.bounds.area() > 0)
+        .toList();
+  }
+
+  /** Gives the classes other indices, and drops the boxes of those that get -1. */
+  public static List<ClassBox> renumbered(List<ClassBox> boxes, IntUnaryOperator index) {
+    return boxes.stream()
+        .map(box -> new ClassBox(index.applyAsInt(box.classIndex), box.probability, box.bounds))
+        .filter(box -> box.classIndex >= 0)
         .toList();
   }
 

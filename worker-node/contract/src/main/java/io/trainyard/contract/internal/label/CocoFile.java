@@ -9,6 +9,7 @@ import io.trainyard.contract.model.PictureUse;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,14 +47,19 @@ public final class CocoFile {
                     new TrainyardException(
                         ErrorCode.INVALID_REQUEST,
                         "The pictures of a COCO file must be on one drive."));
+    Map<String, Picture> named = new LinkedHashMap<>();
+    pictures.forEach((file, one) -> named.put(folder.relativize(absolute(file)).toString(), one));
+    return ofNames(classes, named);
+  }
+
+  public static byte[] ofNames(List<String> classes, Map<String, Picture> pictures) {
     List<Object> images = new ArrayList<>();
     List<Object> annotations = new ArrayList<>();
     pictures.forEach(
         (file, picture) -> {
           int id = images.size() + 1;
           PictureUse size = picture.size();
-          String name =
-              folder.relativize(absolute(file)).toString().replace(File.separatorChar, '/');
+          String name = file.replace(File.separatorChar, '/');
           images.add(
               sorted(
                   Map.of(

@@ -84,11 +84,6 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
 
   LabelKind kind();
 
-  /** Whether a dataset can be changed into a new version. */
-  default boolean hasVersions() {
-    return true;
-  }
-
   /** Whether hiding a part of an item shows what an answer depends on. */
   default boolean canBeExplained() {
     return true;

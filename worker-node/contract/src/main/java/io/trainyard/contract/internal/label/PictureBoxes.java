@@ -4,6 +4,7 @@ import io.trainyard.contract.detection.BoundingBox;
 import java.nio.DoubleBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /**
  * The label of a picture with boxes, in fractions of the item's width and height. Its stored values
@@ -46,6 +47,12 @@ public record PictureBoxes(BoundingBox picture, List<ClassBox> boxes, List<Class
     boxes.forEach(box -> put(label.put(box.classIndex() + 1), box.bounds()));
     crowds.forEach(box -> put(label.put(-box.classIndex() - 1), box.bounds()));
     return label.array();
+  }
+
+  /** Gives the classes other indices, and drops the boxes of those that get -1. */
+  public PictureBoxes renumbered(IntUnaryOperator index) {
+    return new PictureBoxes(
+        picture, ClassBox.renumbered(boxes, index), ClassBox.renumbered(crowds, index));
   }
 
   private static BoundingBox boundsAt(double[] label, int at) {

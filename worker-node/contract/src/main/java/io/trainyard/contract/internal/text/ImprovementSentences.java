@@ -5,6 +5,7 @@ import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.Score;
 import java.text.DecimalFormatSymbols;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -77,7 +78,8 @@ public record ImprovementSentences(Sentences sentences) {
     return before == null || after == null
         ? Optional.empty()
         : sentences.find(
-            "improvement.figures." + after.metric().word(),
+            "improvement.figures."
+                + Objects.requireNonNullElse(it.scoreMetric(), after.metric()).word(),
             after.value() < before.value() ? "-" : "+",
             text(after.metric().of(Math.abs(after.value() - before.value())), it),
             it.sharedItems(),

@@ -10,7 +10,6 @@ import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.ItemPosition;
-import io.trainyard.engine.targets.ScoredPrediction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -116,39 +115,6 @@ public final class DetectorScores {
     public double value() {
       return objects == 0 ? 0 : (double) found / objects;
     }
-  }
-
-  /**
-   * A picture as a set of tags, so that the F1 of two models can be compared picture by picture.
-   * The label numbers the objects, and the answer has the found ones and a further number for each
-   * false positive.
-   */
-  public record NumberedObjects(
-      ItemPosition position, List<Double> labelValues, List<Double> predictedValues)
-      implements ScoredPrediction {
-    @Override
-    public double error() {
-      long found = predictedValues.stream().filter(number -> number < labelValues.size()).count();
-      int all = labelValues.size() + predictedValues.size();
-      return all == 0 ? 0 : 1 - 2.0 * found / all;
-    }
-  }
-
-  public List<ScoredPrediction> numberedObjects() {
-    return IntStream.range(0, positions.size()).mapToObj(this::numberedObjects).toList();
-  }
-
-  private ScoredPrediction numberedObjects(int index) {
-    MatchedPicture picture = atThreshold.get(index);
-    IntStream found =
-        picture.matches().stream()
-            .filter(MatchedPicture.Match::isHit)
-            .mapToInt(MatchedPicture.Match::object);
-    IntStream invented = IntStream.range(picture.objects(), picture.objects() + picture.invented());
-    return new NumberedObjects(
-        positions.get(index),
-        IntStream.range(0, picture.objects()).asDoubleStream().boxed().toList(),
-        IntStream.concat(found, invented).sorted().asDoubleStream().boxed().toList());
   }
 
   private PictureBootstrap.WeightedScore recall() {

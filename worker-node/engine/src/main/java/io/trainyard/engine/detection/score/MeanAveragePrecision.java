@@ -31,6 +31,24 @@ public final class MeanAveragePrecision {
     return of(pictures, classes);
   }
 
+  /** Returns the mAP50 of each picture alone. */
+  public double[] ofEachPicture() {
+    return pictures.stream().mapToDouble(picture -> of(List.of(picture), classes)).toArray();
+  }
+
+  /**
+   * Returns the mAP50 of bootstrap resamples, which are the same for the same labels and groups.
+   */
+  public double[] resampled(int[] groupOfPicture) {
+    List<PrecisionRecallCurve> curves = PrecisionRecallCurve.of(pictures, classes);
+    return new PictureBootstrap(groupOfPicture, objects())
+        .resampled(weights -> PrecisionRecallCurve.mean(curves, weights));
+  }
+
+  public long objects() {
+    return pictures.stream().mapToLong(MatchedPicture::objects).sum();
+  }
+
   /** Returns the mean over the IoU thresholds from 0.5 to 0.95; 0 without objects. */
   static double map50to95(List<MatchedPicture> pictures, int classes) {
     return IntStream.range(0, IOU_THRESHOLDS)

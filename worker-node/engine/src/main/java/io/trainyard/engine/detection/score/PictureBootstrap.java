@@ -41,13 +41,8 @@ final class PictureBootstrap {
    * at least Wilson's for the objects, of which a few groups count only some.
    */
   Interval interval(WeightedScore score) {
-    Random random = new Random(SEED);
-    double[] scores =
-        Stream.generate(() -> score.of(resample(random)))
-            .limit(RESAMPLES)
-            .flatMapToDouble(OptionalDouble::stream)
-            .sorted()
-            .toArray();
+    double[] scores = resampled(score);
+    Arrays.sort(scores);
     int tail = (int) (TAIL * scores.length);
     Interval least =
         Interval.ofShare(
@@ -56,6 +51,15 @@ final class PictureBootstrap {
     return new Interval(
         Math.min(least.low(), scores[tail]),
         Math.max(least.high(), scores[scores.length - 1 - tail]));
+  }
+
+  /** Each call draws the same resamples, so the scores of two models are pairs. */
+  double[] resampled(WeightedScore score) {
+    Random random = new Random(SEED);
+    return Stream.generate(() -> score.of(resample(random)))
+        .limit(RESAMPLES)
+        .flatMapToDouble(OptionalDouble::stream)
+        .toArray();
   }
 
   private IntUnaryOperator resample(Random random) {

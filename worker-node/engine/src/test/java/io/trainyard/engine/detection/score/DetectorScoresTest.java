@@ -14,7 +14,6 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.ScoredPrediction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -84,9 +83,6 @@ class DetectorScoresTest {
             ObjectBox.of("fish", 0.9, LARGE).withOutcome(ObjectBox.FOUND),
             ObjectBox.of("ray", 0.75, OTHER).withOutcome(ObjectBox.INVENTED),
             ObjectBox.of("fish", null, OTHER).withOutcome(ObjectBox.MISSED));
-    assertThat(scores().numberedObjects())
-        .extracting(ScoredPrediction::error)
-        .containsExactly(0.0, 1.0, 0.5);
   }
 
   @Test

@@ -48,6 +48,7 @@ final class AddedItems implements Closeable {
   private final TextSlots texts;
   private final int itemBytes;
   private final List<Added> items = new ArrayList<>();
+  private boolean skippedStored;
   private int copies;
   private int copiesWithOtherLabel;
   private int otherWindows;
@@ -63,9 +64,6 @@ final class AddedItems implements Closeable {
 
   void add(ItemContent content, String label, ItemOrigin origin, String group, boolean window)
       throws IOException {
-    if (items.size() == MAX_ITEMS) {
-      throw VersionErrors.refused("One version can add at most 100,000 items. Add them in parts.");
-    }
     ByteBuffer bytes = ByteBuffer.allocate(itemBytes);
     for (float number : content.numbers()) {
       if (manifest.numberFormat() == NumberFormat.FLOAT) {
@@ -75,15 +73,23 @@ final class AddedItems implements Closeable {
       }
     }
     texts.write(content.texts(), bytes);
-    items.add(
-        new Added(
-            label,
-            origin,
-            group,
-            Checksums.sha256(bytes.flip()),
-            window && hasSignal(content.numbers()),
-            file.getFilePointer()));
-    file.write(bytes.array());
+    add(bytes.array(), label, origin, group, window && hasSignal(content.numbers()));
+  }
+
+  void add(byte[] bytes, String label, ItemOrigin origin, String group, boolean distinctive)
+      throws IOException {
+    if (items.size() == MAX_ITEMS) {
+      throw VersionErrors.refused("One version can add at most 100,000 items. Add them in parts.");
+    }
+    String hash = Checksums.sha256(ByteBuffer.wrap(bytes));
+    items.add(new Added(label, origin, group, hash, distinctive, file.getFilePointer()));
+    file.write(bytes);
+  }
+
+  /** Notes an item that the dataset has already: a copy, or else one that corrects it. */
+  void skipStored(boolean copy) {
+    skippedStored = true;
+    copies += copy ? 1 : 0;
   }
 
   /**
@@ -108,7 +114,7 @@ final class AddedItems implements Closeable {
         }
       }
     }
-    if (!stored.isEmpty()) {
+    if (skippedStored || !stored.isEmpty()) {
       dropLeftOut(leftOut.get(), stored);
       dropOtherWindows(stored);
     }

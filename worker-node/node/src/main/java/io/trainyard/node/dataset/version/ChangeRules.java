@@ -7,8 +7,6 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.label.BoxRefusal;
-import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.node.dataset.DatasetName;
@@ -19,9 +17,6 @@ public final class ChangeRules {
   private ChangeRules() {}
 
   public static AllowedChanges of(DatasetView dataset, DatasetManifest manifest) {
-    if (!LabelType.of(manifest).hasVersions()) {
-      return AllowedChanges.none(BoxRefusal.NO_VERSIONS.reason());
-    }
     AllowedChanges otherwise =
         manifest.groups() != null && manifest.groups().byTime()
             ? AllowedChanges.withoutAdditions(CodedReason.of(ReasonCode.ADD_TO_SPLIT_BY_TIME))

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.table.cell.CellParser;
@@ -20,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Works with the {@link LabelType#exactText} of labels that have versions: the name of a class, the
- * sorted names of tags, or a number.
+ * Works with the {@link LabelType#exactText} of labels: the name of a class, the sorted names of
+ * tags, a number, or boxes.
  */
 record LabelTexts(DatasetManifest manifest) {
   LabelKind kind() {
@@ -33,14 +34,20 @@ record LabelTexts(DatasetManifest manifest) {
     if (!kind().hasClasses()) {
       return manifest.labels();
     }
+    if (kind().hasBoxes()) {
+      return NamedBoxes.parse(label).objects().toList();
+    }
     return kind().isList() ? TagCells.split(label) : List.of(label);
   }
 
   String renamed(String label, UnaryOperator<String> names) {
+    if (kind().hasBoxes()) {
+      return NamedBoxes.parse(label).renamed(names).text();
+    }
     return kind().hasClasses() ? joined(classes(label).stream().map(names)) : label;
   }
 
-  /** Returns the values of a label, given the index of each class. */
+  /** Returns the values of a label, given the index of each class. Not for boxes. */
   double[] values(String label, Map<String, Integer> indices) {
     if (!kind().hasClasses()) {
       return new double[] {Double.parseDouble(label)};

@@ -56,7 +56,8 @@ public final class OriginalLabels {
    */
   public DataChanges changes(@Nullable Estimate earlier, Runnable step) {
     FoldBasis basis = now.items().basis();
-    if (basis == null) {
+    // The verdict of a detector rests on the present boxes.
+    if (basis == null || texts.kind().hasBoxes()) {
       return DataChanges.NONE;
     }
     Map<Integer, double[]> labels = new HashMap<>();

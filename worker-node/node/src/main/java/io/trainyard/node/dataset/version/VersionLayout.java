@@ -1,6 +1,9 @@
 package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.internal.label.NamedBoxes;
+import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
@@ -50,11 +53,29 @@ final class VersionLayout implements IndexedItems {
     }
     classItems.values().removeIf(items -> items == 0);
     classItems.keySet().forEach(name -> indices.put(name, indices.size()));
+    if (texts.kind().hasBoxes()
+        && IntStream.range(0, size(Split.TRAINING)).allMatch(at -> boxes(at).boxes().isEmpty())) {
+      throw BoxRefusal.NONE_TO_TRAIN.of();
+    }
     if (classes() < (texts.kind().isOneClass() ? 2 : 1)) {
       throw VersionErrors.refused(
           "These changes leave too few classes to learn from. Keep at least two.");
     }
-    this.codec = LabelCodec.of(before).withClasses(classes());
+    LabelCodec old = LabelCodec.of(before).withClasses(classes());
+    this.codec = texts.kind().hasBoxes() ? new LabelCodec.Floats(valuesForBoxes()) : old;
+  }
+
+  /** Labels grow if a picture needs it. They never shrink, because that changes all chunks. */
+  private int valuesForBoxes() {
+    return IntStream.range(0, sources.length)
+        .mapToObj(this::boxes)
+        .mapToInt(label -> PictureBoxes.valuesFor(label.boxes().size() + label.crowds().size()))
+        .reduce(LabelCodec.of(before).values(), Math::max);
+  }
+
+  /** A class that has only crowds left is gone, and so are they. */
+  private PictureBoxes boxes(long position) {
+    return NamedBoxes.parse(labelText(position)).numbered(name -> indices.getOrDefault(name, -1));
   }
 
   /**
@@ -150,6 +171,8 @@ final class VersionLayout implements IndexedItems {
 
   @Override
   public double[] labelValues(long position) {
-    return texts.values(labelText(position), indices);
+    return texts.kind().hasBoxes()
+        ? boxes(position).toLabel(codec.values())
+        : texts.values(labelText(position), indices);
   }
 }

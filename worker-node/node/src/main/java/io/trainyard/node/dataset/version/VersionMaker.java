@@ -71,7 +71,9 @@ public record VersionMaker(
     try (AddedItems added = new AddedItems(plan, scratch)) {
       List<String> notes =
           new ArrayList<>(
-              new AdditionReader(plan, added).read(request.additions(), files, scratch));
+              LabelType.of(plan.parent().manifest()).kind().hasBoxes()
+                  ? new BoxAdditions(plan, added).read(request.additions(), files, scratch)
+                  : new AdditionReader(plan, added).read(request.additions(), files, scratch));
       added.dropCopies(() -> leftOut(plan));
       String note =
           request.note() == null || request.note().isBlank()
@@ -82,11 +84,12 @@ public record VersionMaker(
         if (chain.size() > 1) {
           return Optional.empty();
         }
+        List<String> why = added.copies() > 0 ? added.notes() : notes;
         throw refused(
-            added.copies() > 0
-                ? "Nothing would change: the dataset has these items already. To change the label of one, correct it."
-                    + added.notes().stream().map(text -> " " + text).collect(Collectors.joining())
-                : "Nothing would change, so no version was made. Correct a label, rename a class or add items.");
+            (added.copies() > 0
+                    ? "Nothing would change: the dataset has these items already. To change the label of one, correct it."
+                    : "Nothing would change, so no version was made. Correct a label, rename a class or add items.")
+                + why.stream().map(text -> " " + text).collect(Collectors.joining()));
       }
       VersionLayout layout = new VersionLayout(plan, added);
       ChangeRules.checkSize(layout.items());

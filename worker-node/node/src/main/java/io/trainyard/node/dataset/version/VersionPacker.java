@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -83,7 +84,7 @@ record VersionPacker(
             before.preparation(),
             groups,
             origins,
-            before.labelFloats(),
+            before.labelFloats() == null ? null : layout.labelCodec().values(),
             before.testDrawn(),
             version),
         records);
@@ -193,17 +194,18 @@ record VersionPacker(
     Map<String, Integer> indices = new HashMap<>();
     first.labels().forEach(name -> indices.put(name, indices.size()));
     IntFunction<double[]> labels = at -> texts.values(plan.parent().label(at), indices);
-    ItemTarget target =
-        ModelLabels.target(LabelType.of(first), layout.itemShape(), 0, Sums.TYPICAL)
-            .perItem()
-            .orElseThrow();
-    int[] strata = target.strata(plan.parent().count(), labels);
+    Optional<ItemTarget> target =
+        ModelLabels.target(LabelType.of(first), layout.itemShape(), 0, Sums.TYPICAL).perItem();
+    // A detector has no folds, and so no strata.
+    int count = plan.parent().count();
+    int[] strata = target.map(own -> own.strata(count, labels)).orElseGet(() -> new int[count]);
     if (texts.kind().isList()
         && DatasetPublisher.foldsLearnAll(
                 first.preparation(), first.testDrawn() != null, first.items(), first.classes())
             == null) {
       // Which tag is the rarest depends on the items that the folds share.
-      int[] pooled = target.strata((int) (first.items() - first.test().items()), labels);
+      int[] pooled =
+          target.orElseThrow().strata((int) (first.items() - first.test().items()), labels);
       System.arraycopy(pooled, 0, strata, 0, pooled.length);
     }
     return new FoldBasis(

@@ -4,6 +4,7 @@ import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.Correction;
 import io.trainyard.contract.dataset.VersionChanges;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.node.dataset.StoredItems;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +77,9 @@ final class VersionPlan {
 
   private Optional<String> wish(Correction one, int position) {
     String name = CorrectedItems.name(one);
+    if (texts.kind().hasBoxes() && !one.action().equals(Correction.LEAVE_OUT)) {
+      throw BoxRefusal.LABEL.of();
+    }
     return switch (one.action()) {
       case Correction.LEAVE_OUT -> Optional.empty();
       case Correction.CONFIRM -> Optional.of(texts.renamed(carried(position), classes::renamed));
@@ -105,6 +110,28 @@ final class VersionPlan {
     }
     return parent.label(at).equals(carried(inBase))
         && parent.history().confirmedAt(at) == base.history().confirmedAt(inBase);
+  }
+
+  /** Returns an item's label in the new version, and the one that its user saw in the base. */
+  Stream<String> knownLabels(int position) {
+    int inBase = inBase(position);
+    return inBase < 0
+        ? Stream.of(label(position))
+        : Stream.of(label(position), texts.renamed(carried(inBase), classes::renamed));
+  }
+
+  /** Corrects an item of the parent. Throws VERSION_CONFLICT if it has changed after the base. */
+  void replace(int position, String label, String name) {
+    if (corrected.containsKey(position)) {
+      throw invalid("additions", "There are different corrections for %s.", name);
+    }
+    if (inBase(position) < 0 || !apply(inBase(position), label)) {
+      throw VersionErrors.changedTwice(List.of(name));
+    }
+  }
+
+  private int inBase(int position) {
+    return base.history().positionOf(parent.history().idAt(position));
   }
 
   private String carried(int inBase) {

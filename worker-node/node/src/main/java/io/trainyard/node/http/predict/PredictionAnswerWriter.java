@@ -76,6 +76,12 @@ record PredictionAnswerWriter(
   }
 
   private AnswerHead write(Items items, OutputStream out) throws IOException {
+    if (query.coco()) {
+      CocoPredictions coco = new CocoPredictions();
+      var unused = classify(items, query.top(), coco);
+      out.write(coco.bytes());
+      return new AnswerHead(Map.of("Content-Type", BodyFormat.JSON_TYPE));
+    }
     if (query.csv()) {
       PredictionList summary =
           classify(

@@ -16,7 +16,7 @@ import io.vertx.ext.web.RoutingContext;
  * @param probabilities whether CSV of two classes ends with a column for each
  * @param remarks whether CSV has the columns for the remarks of each item
  * @param totals whether to answer with the total of each series of a forecast
- * @param csv whether to answer with CSV instead of JSON
+ * @param csv whether to answer with CSV instead of JSON, unless {@code coco} asks for COCO
  */
 record PredictionsQuery(
     String model,
@@ -29,6 +29,7 @@ record PredictionsQuery(
     boolean probabilities,
     boolean totals,
     boolean csv,
+    boolean coco,
     boolean pretty) {
   private static final int DEFAULT_TOP = 3;
   private static final int MAX_TOP = 1000;
@@ -48,6 +49,7 @@ record PredictionsQuery(
         request.booleanParameter("probabilities"),
         request.booleanParameter("totals"),
         csv,
+        request.booleanParameter("coco"),
         request.query().containsKey(QueryParameterCheck.PRETTY));
   }
 }

@@ -37,7 +37,7 @@ final class HeldOutPredictions {
   HeldOutPredictions(Assessment assessment, Optional<StoredPredictions> heldOut, ItemIndex items) {
     assessment.doubtfulLabels().items().forEach(item -> add(item, /* doubtful= */ true, items));
     assessment.mistakes().items().forEach(item -> add(item, /* doubtful= */ false, items));
-    // The stored answers of a detector only number the objects, and have no classes.
+    // The stored answers of a detector are boxes, which have no text.
     heldOut
         .filter(any -> Estimate.shareOf(assessment.estimate()) != ScoreMetric.MAP50)
         .ifPresent(

@@ -6,7 +6,9 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.assessment.DetectorComparison;
 import io.trainyard.engine.assessment.Improvements;
 import io.trainyard.engine.assessment.PairedComparison;
 import io.trainyard.engine.assessment.StoredPredictions;
@@ -105,11 +107,20 @@ public record ImprovementFinder(
       RunRegistry registry, Run earlier, Run later, List<VersionChain> chain) throws IOException {
     Optional<StoredPredictions> before = answersOf(earlier);
     Optional<StoredPredictions> after = answersOf(later);
-    if (before.isEmpty() || after.isEmpty()) {
+    // A detector of 0.6.0 has answers for an F1 instead of its boxes.
+    if (before.isEmpty() || after.isEmpty() || before.get().metric() != after.get().metric()) {
       return Improvements.unknown(earlier.id(), 0, Improvement.NO_ANSWERS);
     }
     VersionChain now = chain.get(0);
-    int firstAdded = chain.get(chain.size() - 1).items().nextId();
+    VersionChain old = chain.get(chain.size() - 1);
+    List<String> caveats = caveats(earlier.spec(), later.spec(), chain, classes(chain));
+    if (after.get().metric() == ScoreMetric.MAP50) {
+      IntUnaryOperator positions = position -> old.positionIn(now, position);
+      return new DetectorComparison(
+              before.get(), after.get(), positions, classes(chain), now.manifest().classes())
+          .improvement(earlier.id(), caveats);
+    }
+    int firstAdded = old.items().nextId();
     int firstTested = now.items().position(Split.TEST, 0);
     PairedComparison.History history =
         new PairedComparison.History(
@@ -117,7 +128,7 @@ public record ImprovementFinder(
             position -> now.items().idAt(position) >= firstAdded,
             position -> position >= firstTested && now.manifest().testDrawn() == null);
     return new PairedComparison(translated(before.get(), chain), after.get(), history)
-        .improvement(earlier.id(), caveats(earlier.spec(), later.spec(), chain, classes(chain)));
+        .improvement(earlier.id(), caveats);
   }
 
   /** Reads the predictions of other earlier models, which may have suggested a change. */

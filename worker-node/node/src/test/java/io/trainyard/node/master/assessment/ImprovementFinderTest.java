@@ -39,6 +39,7 @@ import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,30 @@ class ImprovementFinderTest {
     assertThat(found.before()).isEqualTo(ScoreMetric.ACCURACY.of(1));
     assertThat(List.of(found.fixed(), found.broken())).containsExactly(0, 1);
     assertThat(found.caveats()).containsExactly(Improvement.CLASSES_MERGED);
+  }
+
+  @Test
+  void comparesDetectorsByTheirBoxesUnlessOneHasNone() throws IOException {
+    train("old", "v1", null, answers(at -> 0, at -> 0));
+    train("first", "v1", null, boxes(at -> at < 10 ? 2 : 1));
+    train("second", "v2", "first", boxes(at -> at < 20 ? 0 : 1));
+
+    Improvement found = find("second", null);
+
+    assertThat(found.scoreMetric()).isEqualTo(ScoreMetric.MAP50);
+    assertThat(found.before()).isEqualTo(ScoreMetric.ACCURACY.of(1));
+    assertUnknown(find("second", "old"), Improvement.NO_ANSWERS);
+  }
+
+  /** Each picture has one object, which is found. */
+  private static StoredPredictions boxes(IntUnaryOperator classOf) {
+    List<Entry> answers = new ArrayList<>();
+    for (int at = 0; at < ITEMS; at++) {
+      double index = classOf.applyAsInt(at);
+      List<Double> label = List.of(0.0, 0.0, 1.0, 1.0, index + 1, 0.0, 0.0, 0.5, 0.5);
+      answers.add(new Entry(at, at, label, List.of(index, 0.9, 0.0, 0.0, 0.5, 0.5)));
+    }
+    return new StoredPredictions(ScoreMetric.MAP50, answers);
   }
 
   @Test

@@ -251,6 +251,9 @@ routes:
       - name: probabilities
         description: Whether an answer in CSV of two classes has a last column `probability_CLASS` for each, to sort rows by risk.
         schema: {type: boolean, default: false}
+      - name: coco
+        description: Whether a detector answers with a COCO file for labelling tools. An unreadable picture then fails the request.
+        schema: {type: boolean, default: false}
       - name: remarks
         description: Whether an answer in CSV ends with the columns `unfamiliar` and `notes`.
         schema: {type: boolean, default: false}
