@@ -22,6 +22,7 @@ from program import trainyard
 
 PEER = Path(__file__).with_name("benchmark.py")
 EPOCHS = {"small": 4, "large": 10}
+MAX_RACE_EPOCHS = 20
 RESNET = ["--layers=resnet-8", "--optimizer=adamw", "--batch-size=128", "--learning-rate=0.001"]
 RESNET += ["--weight-decay=0.05", "--label-smoothing=0", "--shift=0", "--mirror=false"]
 RUN_COLUMNS = "data | training | accuracy, % | seconds | worker's peak memory, MB"
@@ -116,7 +117,7 @@ def peer_row(data: Data, size: str, options: argparse.Namespace) -> str:
     epochs = options.epochs or EPOCHS[size]
     arguments = recipe(size, data, epochs)
     arguments.append(fastest_threads(data, arguments))
-    title = f"PyTorch, {size} recipe"
+    title = f"PyTorch, {size} recipe, {epochs} epochs"
     if options.peer_steps:
         # The faster of two short epochs is the one after the warm-up.
         run = train_peer(data, [*arguments, "--epochs=2", f"--steps={options.peer_steps}"])
@@ -130,6 +131,28 @@ def defaults(data: Data, options: argparse.Namespace) -> Iterator[str]:
     yield own_row(data, *(("train cnn", ["cnn"]) if options.cnn else ("train", [])))
     if options.peer:
         yield peer_row(data, options.peer, options)
+
+
+def budgets(data: Data, options: argparse.Namespace) -> Iterator[str]:
+    for budget in options.times:
+        yield own_row(data, f"train cnn --time {budget}", ["cnn", f"--time={budget}"])
+
+
+def race(data: Data, options: argparse.Namespace) -> Iterator[str]:
+    """Gives each program one more epoch until it reaches the target."""
+
+    def own(epochs: int) -> str:
+        return own_row(data, f"train cnn --epochs {epochs}", ["cnn", f"--epochs={epochs}"])
+
+    def other(epochs: int) -> str:
+        return peer_row(data, "large", argparse.Namespace(epochs=epochs, peer_steps=None))
+
+    for contender in (own, other):
+        for epochs in range(options.epochs or 1, MAX_RACE_EPOCHS + 1):
+            row = contender(epochs)
+            yield row
+            if float(row.split("|")[1]) >= options.target:
+                break
 
 
 def small(data: Data, options: argparse.Namespace) -> Iterator[str]:
@@ -159,7 +182,7 @@ def encoders(data: Data, options: argparse.Namespace) -> Iterator[str]:
 
 
 def main() -> None:
-    parts = {part.__name__: part for part in (defaults, small, steps, encoders)}
+    parts = {part.__name__: part for part in (defaults, budgets, race, small, steps, encoders)}
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
     add("part", choices=parts)
@@ -169,7 +192,9 @@ def main() -> None:
     add("--cnn", action="store_true", help="defaults: name the model type")
     add("--peer", choices=EPOCHS, help="defaults: also train this recipe with PyTorch")
     add("--peer-steps", type=int, help="extrapolate PyTorch's time from so many steps")
-    add("--epochs", type=int, help="of the recipes and of steps; never of a default run")
+    add("--epochs", type=int, help="of the recipes, of steps and of the first try of a race")
+    add("--times", nargs="+", default=["quick", "standard", "best"], help="for budgets")
+    add("--target", type=float, default=85, help="race: the accuracy in per cent")
     add("--turns", type=int, default=3, help="for steps")
     add("--encoders", nargs="+", default=["none", "resnet18", "dinov2-small"])
     options = parser.parse_args()

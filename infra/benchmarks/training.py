@@ -104,12 +104,19 @@ class Learner:
         self._muon.step(rate)
         self._iteration += 1
 
-    def accuracy(self, split: Split) -> float:
+    def accuracy(self, split: Split, *, averaged: bool = False) -> float:
         self.network.eval()
         with torch.inference_mode():
             batches = torch.split(split.images, EVALUATION_BATCH)
-            answers = torch.cat([self.network(images).argmax(1) for images in batches])
+            answers = torch.cat([self._scores(images, averaged).argmax(1) for images in batches])
             return int((answers == split.labels).sum()) / len(split)
+
+    def _scores(self, images: Tensor, averaged: bool) -> Tensor:
+        """As in Trainyard, the probabilities of a picture and of its mirror image are averaged."""
+        scores: Tensor = self.network(images)
+        if averaged:
+            scores = scores.softmax(1) + self.network(images.flip(2)).softmax(1)
+        return scores
 
 
 def augmented(images: Tensor, batch: Tensor, settings: Settings, epoch: int) -> Tensor:
@@ -139,7 +146,7 @@ def train(dataset: Dataset, layout: Layout, settings: Settings) -> Result:
         # Trainyard validates after each epoch, which warms up the code of its test.
         learner.accuracy(dataset.validation)
     start = perf_counter()
-    accuracy = learner.accuracy(dataset.test)
+    accuracy = learner.accuracy(dataset.test, averaged=settings.mirror)
     test_seconds = perf_counter() - start
     return Result(count_parameters(learner.network), max(speeds), accuracy, test_seconds)
 

@@ -58,6 +58,14 @@ def test_a_model_label_and_the_report(cluster, prices):
     assert refusal.value.code == "MODEL_NOT_FOUND"
 
 
+def test_a_time_takes_the_place_of_the_epochs(cluster, prices):
+    model = cluster.train(dataset="python-houses", time="2s", folds=1, trees=False)
+
+    run = cluster.run(model.name).details()
+    assert run["hyperparameters"]["time"] == "2s"
+    assert "not repeatable" in run["choice"]["reason"]
+
+
 def test_a_refusal_has_the_code_and_sentence_of_the_master(cluster, prices):
     with pytest.raises(trainyard.TrainyardError) as refusal:
         cluster.train(dataset="python-houses", epochs=0)

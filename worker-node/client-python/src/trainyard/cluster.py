@@ -89,9 +89,9 @@ class Cluster:
         and test data as `test=(x_test, y_test)`.
 
         The settings are the options of `trainyard train`, such as `label="price"`,
-        `learning_rate=0.01` or `units=[64, 32]`. Without `model="mlp"`, `"cnn"` or `"lstm"`, the
-        cluster chooses. `layers` is a text such as `"conv 32, relu, maxpool 2"`, or a list with a
-        text for each layer.
+        `time="30m"`, `learning_rate=0.01` or `units=[64, 32]`. Without `model="mlp"`, `"cnn"` or
+        `"lstm"`, the cluster chooses. `layers` is a text such as `"conv 32, relu, maxpool 2"`, or
+        a list with a text for each layer.
         """
         model, request = self._request(data, settings)
         first = self._submit(model, request)

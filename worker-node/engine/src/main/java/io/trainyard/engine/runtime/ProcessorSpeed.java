@@ -1,6 +1,5 @@
 package io.trainyard.engine.runtime;
 
-import io.trainyard.simd.PeakSpeed;
 import io.trainyard.simd.SimdAvailability;
 
 /**

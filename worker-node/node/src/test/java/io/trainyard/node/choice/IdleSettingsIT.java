@@ -87,6 +87,7 @@ class IdleSettingsIT {
             "answer",
             "gradient",
             "folds",
+            "time",
             "patience",
             "keep",
             "mirrorAveraging");

@@ -1,9 +1,13 @@
-package io.trainyard.simd;
+package io.trainyard.engine.runtime;
 
+import io.trainyard.simd.MatMul;
+import io.trainyard.simd.Matrix;
+import io.trainyard.simd.SimdAvailability;
+import io.trainyard.simd.Splitter;
 import java.util.function.LongSupplier;
 
 /** Measures how fast one core multiplies matrices. It requires {@link SimdAvailability}. */
-public final class PeakSpeed {
+final class PeakSpeed {
   /** Such a product fits into the cache, and is too short for most interruptions. */
   private static final int SIDE = 192;
 
@@ -13,7 +17,7 @@ public final class PeakSpeed {
   private PeakSpeed() {}
 
   /** Returns the floating-point operations per second of the fastest product. */
-  public static double measure(LongSupplier nanoTime) {
+  static double measure(LongSupplier nanoTime) {
     Matrix operand = new Matrix().clear(SIDE, SIDE);
     Matrix result = new Matrix().clear(SIDE, SIDE);
     MatMul matMul = new MatMul();
