@@ -3,6 +3,7 @@ package io.trainyard.simd;
 import io.trainyard.simd.featuremap.FeatureMap;
 import io.trainyard.simd.featuremap.Pool2d;
 import io.trainyard.simd.featuremap.convolution.Conv2d;
+import io.trainyard.simd.optimizer.Muon;
 import io.trainyard.simd.optimizer.ParameterTensor;
 import io.trainyard.simd.optimizer.ParameterTensor.Update;
 import java.util.ArrayList;
@@ -166,13 +167,13 @@ final class RandomNetwork {
 
   private void addWeight(int rows, int columns) {
     Update update = muon ? oneOf(Update.values()) : Update.RULE;
-    tensors.add(new ParameterTensor(parameterCount, rows, columns, true, update));
+    tensors.add(new ParameterTensor(parameterCount, rows, columns, true, update, Muon.RATE_FACTOR));
     parameterCount += rows * columns;
   }
 
   private void addVector(int size) {
     if (size > 0) {
-      tensors.add(new ParameterTensor(parameterCount, 1, size, false, Update.RULE));
+      tensors.add(new ParameterTensor(parameterCount, 1, size, false, Update.RULE, 0));
       parameterCount += size;
     }
   }

@@ -27,6 +27,7 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
           Map.entry("learningRate", RANGE),
           Map.entry("seed", "1,2,3"),
           Map.entry("dropout", "0,0.2,0.5"),
+          Map.entry("adamwFactor", "1,3,10"),
           Map.entry("weightDecay", RANGE),
           Map.entry("warmupEpochs", "0,0.5,1"),
           Map.entry("labelSmoothing", "0,0.1,0.2"),

@@ -123,6 +123,12 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<String> OPTIMIZER =
       since(
           1, choice("optimizer", LEARNING, "adam", "adamw", "sgd", "muon").optionSince("muon", 6));
+  public static final HyperparameterDefinition<Double> ADAMW_FACTOR =
+      since(
+          7,
+          new HyperparameterDefinition.Builder<>(
+              "adamwFactor", LEARNING, new DecimalNumber(0, false, 100), model -> 1.0));
+
   public static final HyperparameterDefinition<Double> WEIGHT_DECAY =
       since(1, number("weightDecay", LEARNING, 1));
   public static final HyperparameterDefinition<String> SCHEDULE =

@@ -80,7 +80,7 @@ public record Dl4jUpdate(Dl4jModel network, WholeGradientUpdate.Settings setting
             weights.norm2Number().doubleValue(), step.learningRate(), step.weightDecay()));
     weights.subi(
         orthogonalized(momentum.mul(Muon.MOMENTUM).addi(gradient))
-            .muli(Muon.RATE_FACTOR * step.learningRate() * group.rateFactor()));
+            .muli(tensor.muonRate() * step.learningRate() * group.rateFactor()));
     return () -> {
       range(network.model().params(), tensor.first(), tensor.size()).assign(weights.reshape(-1));
       range(state, momentumStart, tensor.size()).assign(momentum.reshape(-1));

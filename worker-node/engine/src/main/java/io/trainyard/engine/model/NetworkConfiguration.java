@@ -8,6 +8,7 @@ import io.trainyard.engine.dl4j.Dl4jConfiguration;
 import io.trainyard.engine.dl4j.Dl4jSettings;
 import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.simd.optimizer.Muon;
 import io.trainyard.simd.optimizer.ParameterTensor;
 import io.trainyard.simd.optimizer.WholeGradientUpdate;
 
@@ -27,17 +28,27 @@ final class NetworkConfiguration {
             nativeSeed(hyperparameters.seed()),
             rateFactor ->
                 optimizer.updater(
-                    hyperparameters.learningRate(), rateFactor, layout.architecture().adamBeta2()),
+                    hyperparameters.learningRate(),
+                    rateFactor * adamwFactor(layout, hyperparameters),
+                    layout.architecture().adamBeta2()),
             optimizer.regularization(
                 hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model())),
             () -> layout.itemTarget().outputLayer()),
         /* forOutputs= */ false);
   }
 
+  /** All parameter groups have this factor, so Muon's own one must cancel it. */
+  private static double adamwFactor(NetworkLayout layout, Hyperparameters hyperparameters) {
+    return Optimizer.of(hyperparameters, layout.model()) == Optimizer.MUON
+        ? hyperparameters.get(HyperparameterCatalog.ADAMW_FACTOR, layout.model())
+        : 1;
+  }
+
   /** Returns the tensors that are trained, each with its formula, and the limit of the gradient. */
   static WholeGradientUpdate.Settings update(
       NetworkLayout layout, Hyperparameters hyperparameters) {
     boolean muon = Optimizer.of(hyperparameters, layout.model()) == Optimizer.MUON;
+    double muonRate = Muon.RATE_FACTOR / adamwFactor(layout, hyperparameters);
     return new WholeGradientUpdate.Settings(
         layout
             .description()
@@ -46,14 +57,14 @@ final class NetworkConfiguration {
                 layer ->
                     layer.parameters().stream()
                         .filter(NamedParameter::isTrained)
-                        .map(parameter -> tensor(layer, parameter, muon)))
+                        .map(parameter -> tensor(layer, parameter, muon, muonRate)))
             .toList(),
         hyperparameters.get(HyperparameterCatalog.CLIP_NORM, layout.model()));
   }
 
   /** Muon trains the weights of hidden dense layers and of convolutions over pictures. */
   private static ParameterTensor tensor(
-      NetworkLayer layer, NamedParameter parameter, boolean muon) {
+      NetworkLayer layer, NamedParameter parameter, boolean muon, double muonRate) {
     boolean weight = parameter.role() == NamedParameter.Role.WEIGHT;
     boolean hiddenMatrix =
         !layer.isOutput() && (layer.spec() instanceof LayerSpec.Dense || layer.input().isPicture());
@@ -69,7 +80,8 @@ final class NetworkConfiguration {
         rows,
         (int) (parameter.size() / rows),
         weight && layer.training().decays(),
-        update);
+        update,
+        muonRate);
   }
 
   /** Never returns 0, which ND4J would replace by a random seed. */

@@ -87,6 +87,8 @@ class OwnLayersTest {
                 optimizer,
                 "clipNorm",
                 clipNorm,
+                "adamwFactor",
+                3,
                 "weightDecay",
                 0.1,
                 "labelSmoothing",

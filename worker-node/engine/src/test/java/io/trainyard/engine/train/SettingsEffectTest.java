@@ -116,6 +116,35 @@ class SettingsEffectTest {
     };
   }
 
+  @Test
+  void theAdamwFactorLengthensOnlyTheStepsThatMuonDoesNotMake() throws IOException {
+    float[] plain = firstStep(1);
+    float[] faster = firstStep(3);
+
+    int hiddenWeight = 8 * 400;
+    int outputBias = plain.length - 1;
+    assertThat(Math.abs(plain[hiddenWeight])).isGreaterThan(1e-6f);
+    assertThat(faster[hiddenWeight] / plain[hiddenWeight]).isCloseTo(1, within(0.01f));
+    assertThat(faster[outputBias] / plain[outputBias]).isCloseTo(3, within(0.01f));
+  }
+
+  private float[] firstStep(double adamwFactor) throws IOException {
+    Map<String, Object> settings =
+        Map.of("units", List.of(16), "optimizer", "muon", "adamwFactor", adamwFactor);
+    Network network = Network.initialise(layout(settings), hyperparameters(settings));
+    float[] step = network.parameters();
+    Batch batch = network.newBatch(32);
+    try (BatchLoader items = training.inOrder()) {
+      items.next(batch);
+    }
+    network.trainStep(batch);
+    float[] after = network.parameters();
+    for (int i = 0; i < step.length; i++) {
+      step[i] -= after[i];
+    }
+    return step;
+  }
+
   /** The largest change of a parameter in each iteration. */
   private List<Double> steps(Map<String, Object> settings) throws IOException {
     List<float[]> parameters = new ArrayList<>();

@@ -90,6 +90,16 @@ class TimedTrainingTest {
   }
 
   @Test
+  void aSlowFirstStepDoesNotSkipTheWarmUp() throws IOException {
+    stepSecondsAt = now -> now == 0 ? 60 : 1;
+
+    finish(job(new TrainingBudget(300, 0, 100)));
+
+    assertThat(points.get(0).learningRate()).isLessThan(0.3 * RATE);
+    assertThat(seconds()).isBetween(280.0, 303.0);
+  }
+
+  @Test
   void doesNotCountASuspension() throws IOException {
     AtomicLong calls = new AtomicLong();
 

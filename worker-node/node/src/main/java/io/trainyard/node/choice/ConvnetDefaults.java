@@ -36,6 +36,10 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
   private static final int MAX_WARMUP_EPOCHS = 10;
 
   private static final double RATE = 0.007;
+
+  /** At the rate that suits the filters, batch norm and the output layer would hardly move. */
+  private static final double ADAMW_FACTOR = 3;
+
   private static final double RATE_WITHOUT_BATCH_NORM = 0.002;
   private static final double SGD_RATE = 0.04;
   private static final double SGD_RATE_WITHOUT_BATCH_NORM = 0.01;
@@ -73,6 +77,9 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
         new Hyperparameters(epochs(), batchSize(usual), rate(optimizer), usual.seed())
             .with(HyperparameterCatalog.LAYERS, layers())
             .with(HyperparameterCatalog.OPTIMIZER, "muon")
+            .with(
+                HyperparameterCatalog.ADAMW_FACTOR,
+                optimizer.equals("muon") && isNormalised() ? ADAMW_FACTOR : 1.0)
             .with(HyperparameterCatalog.WEIGHT_DECAY, decoupled ? DECOUPLED_DECAY : COUPLED_DECAY)
             .with(HyperparameterCatalog.SCHEDULE, "linear")
             .with(HyperparameterCatalog.WARMUP_EPOCHS, warmupEpochs())
@@ -120,14 +127,16 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
   }
 
   private double rate(String optimizer) {
-    boolean normalised =
-        Stream.of(given.textOr(HyperparameterCatalog.LAYERS, layers()).split("/"))
-            .map(text -> LayerPreset.named(text).map(LayerPreset::text).orElse(text))
-            .allMatch(text -> text.contains(new LayerSpec.BatchNorm().keyword()));
     if (optimizer.equals("sgd")) {
-      return normalised ? SGD_RATE : SGD_RATE_WITHOUT_BATCH_NORM;
+      return isNormalised() ? SGD_RATE : SGD_RATE_WITHOUT_BATCH_NORM;
     }
-    return normalised ? RATE : RATE_WITHOUT_BATCH_NORM;
+    return isNormalised() ? RATE : RATE_WITHOUT_BATCH_NORM;
+  }
+
+  private boolean isNormalised() {
+    return Stream.of(given.textOr(HyperparameterCatalog.LAYERS, layers()).split("/"))
+        .map(text -> LayerPreset.named(text).map(LayerPreset::text).orElse(text))
+        .allMatch(text -> text.contains(new LayerSpec.BatchNorm().keyword()));
   }
 
   private long items() {

@@ -1,5 +1,6 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.contract.run.HyperparameterCatalog.ADAMW_FACTOR;
 import static io.trainyard.contract.run.HyperparameterCatalog.EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.GRADIENT;
 import static io.trainyard.contract.run.HyperparameterCatalog.KEEP;
@@ -66,6 +67,8 @@ public record IdleSettings(RunSpec run, Collection<String> given, TrainingData d
       case IDLE_GRADIENT -> isGiven(GRADIENT, "exact") && !samples(layout);
       case IDLE_ADAMW -> isGiven(OPTIMIZER, "adamw") && value(WEIGHT_DECAY) == 0;
       case IDLE_MUON -> isGiven(OPTIMIZER, "muon") && layout.muonMultiplyAdds(settings) == 0;
+      case IDLE_ADAMW_FACTOR ->
+          isGiven(ADAMW_FACTOR) && value(ADAMW_FACTOR) != 1 && !value(OPTIMIZER).equals("muon");
       case IDLE_SCHEDULE -> isGiven(SCHEDULE, "cosine") && warmup >= epochs;
       case IDLE_WARMUP ->
           isGiven(WARMUP_EPOCHS)

@@ -61,6 +61,7 @@ class IdleSettingsIT {
           "optimizer=sgd",
           "optimizer=muon",
           "optimizer=adamw",
+          "adamwFactor=3",
           "weightDecay=0.1",
           "schedule=cosine",
           "schedule=step",

@@ -109,7 +109,12 @@ class SubmissionDefaultsTest {
 
     for (Run parent : List.of(chosen, classic)) {
       assertThat(cloneOf(parent, ModelType.CNN, null, Map.of("optimizer", "sgd")))
-          .isEqualTo(parent.spec().hyperparameters().with(HyperparameterCatalog.OPTIMIZER, "sgd"));
+          .isEqualTo(
+              parent
+                  .spec()
+                  .hyperparameters()
+                  .with(HyperparameterCatalog.OPTIMIZER, "sgd")
+                  .without(HyperparameterCatalog.ADAMW_FACTOR));
     }
   }
 

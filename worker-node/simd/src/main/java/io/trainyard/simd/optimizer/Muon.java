@@ -83,7 +83,7 @@ public final class Muon {
     Matrix orthogonal = orthogonalize();
     float decayFactor =
         (float) tensor.muonDecayFactor(norm(weights), step.learningRate(), step.decoupledDecay());
-    float stepSize = (float) (RATE_FACTOR * step.learningRate() * group.rateFactor());
+    float stepSize = (float) (tensor.muonRate() * step.learningRate() * group.rateFactor());
     splitter.forEachRow(
         tensor.rows(),
         3L * columns,

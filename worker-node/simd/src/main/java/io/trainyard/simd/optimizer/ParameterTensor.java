@@ -7,8 +7,10 @@ package io.trainyard.simd.optimizer;
  *
  * @param first the index of its first parameter in the network
  * @param decays whether weight decay applies
+ * @param muonRate multiplies the learning rate of its group, if Muon trains it
  */
-public record ParameterTensor(int first, int rows, int columns, boolean decays, Update update) {
+public record ParameterTensor(
+    int first, int rows, int columns, boolean decays, Update update, double muonRate) {
   /** Which formula changes a tensor. */
   public enum Update {
     /** The {@link UpdateRule} of the step. */

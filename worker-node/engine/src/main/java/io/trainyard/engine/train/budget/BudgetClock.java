@@ -35,6 +35,11 @@ public final class BudgetClock {
   private double recentIterations;
   private double validationSeconds;
 
+  /**
+   * The first round includes compiling and allocating, so its time says nothing about the others.
+   */
+  private boolean warm;
+
   /** The number of batches in each split. */
   public record Size(long training, double validation, double test) {}
 
@@ -80,9 +85,11 @@ public final class BudgetClock {
   /** Plans the end again, after a round that has led to this position. */
   public void roundDone(long newPosition) {
     long iterations = newPosition - position;
-    measure(iterations);
     position = newPosition;
-    long left = Math.min(iterationsThatFit(), budget.maxEpochs() * size.training() - position);
+    long fitting = warm ? iterationsThatFit(measure(iterations)) : Math.max(1, end - position);
+    long left = Math.min(fitting, budget.maxEpochs() * size.training() - position);
+    warm = true;
+    roundStart = seconds();
     end = position + Math.max(0, left);
     fraction = left <= 0 ? 1 : fraction + (1 - fraction) * iterations / (iterations + left);
   }
@@ -95,7 +102,8 @@ public final class BudgetClock {
     }
   }
 
-  private void measure(long iterations) {
+  /** Returns the seconds of an iteration. */
+  private double measure(long iterations) {
     double now = seconds();
     double took = now - roundStart;
     double window =
@@ -103,11 +111,10 @@ public final class BudgetClock {
     double kept = window > 0 ? Math.exp(-took / window) : 1;
     recentSeconds = kept * recentSeconds + took;
     recentIterations = kept * recentIterations + iterations;
-    roundStart = now;
+    return Math.max(1e-9, recentSeconds / recentIterations);
   }
 
-  private long iterationsThatFit() {
-    double perIteration = Math.max(1e-9, recentSeconds / recentIterations);
+  private long iterationsThatFit(double perIteration) {
     double perPrediction =
         validationSeconds > 0
             ? validationSeconds / size.validation()
