@@ -3,11 +3,13 @@ package io.trainyard.desktop.text;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.compat.AsSent;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -134,6 +136,12 @@ public record RunTexts(Translations texts) {
     boolean atEnd = checkpoint.validationScore() != null;
     double epochs = atEnd ? checkpoint.epoch() : checkpoint.epoch() - 1;
     return Math.min(1, epochs / run.hyperparameters().epochs());
+  }
+
+  /** Whether a time budget decides the epochs of a run. Steering the epochs ends that. */
+  public static boolean followsClock(RunView run) {
+    return TimeText.secondsOf(run.hyperparameters()) > 0
+        && run.steering().stream().noneMatch(one -> one.key() == SteerKey.EPOCHS && one.applied());
   }
 
   /** Whether a run has trained to the end, and its model is being tested or stored. */

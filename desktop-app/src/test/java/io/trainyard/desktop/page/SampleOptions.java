@@ -9,6 +9,8 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.ApplicableSettings;
+import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
@@ -78,8 +80,20 @@ public final class SampleOptions {
         ModelChoice.of(
             List.of(
                 CodedReason.of(ReasonCode.MIRRORS),
-                CodedReason.of(ReasonCode.TRAINING_MINUTES, 5, 1, "--epochs 2"))),
+                CodedReason.of(ReasonCode.TRAINING_MINUTES, 5, 1, "--time quick"),
+                CodedReason.of(ReasonCode.MORE_TIME, 25))),
         new QuickRun(new Hyperparameters(2, 16, 0.001, 42, Map.of("layers", "convnet-small")), 60));
+  }
+
+  /** The defaults of a dataset whose {@link #longTraining} can follow a time budget. */
+  public static DatasetDefaultsView withTimeBudget(String dataset) {
+    return new DatasetDefaultsView(
+        dataset,
+        List.of(),
+        longTraining(),
+        new ExpectedTimes(300, Map.of()),
+        List.of(applicable(ModelType.CNN, Encoder.NONE, false, "mirror time")),
+        new DatasetDefaultsView.Rules(DEPENDENT));
   }
 
   private static ModelOptions options(DatasetView dataset, Encoder best, ModelDefaultsView cnn) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.internal.layers.LayerPreset;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
@@ -93,6 +94,8 @@ class HyperparameterTextsTest {
       return IntStream.range(0, count).mapToObj(i -> 1 + random.nextInt(several.max())).toList();
     } else if (type instanceof Choice choice) {
       return choice.options().get(random.nextInt(choice.options().size()));
+    } else if (type instanceof HyperparameterType.Time) {
+      return TimeText.ofSeconds(1 + random.nextInt(100_000)).orElseThrow();
     }
     return type instanceof HyperparameterType.Layers
         ? "dense " + (1 + random.nextInt(100)) + ", relu"

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.control.hyperparameter;
 
+import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.SteerRequest;
@@ -8,6 +9,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +33,7 @@ public final class SteeringFields {
   private final double currentRate;
   private final CheckBox anyway = new CheckBox();
   private final int begunEpochs;
+  private final Optional<Fault> endsClock;
   private final TextField rate = new TextField();
   private final TextField epochs = new TextField();
   private final Label hint = LabelFactory.wrapped("", "field-hint", "wrong");
@@ -39,11 +42,16 @@ public final class SteeringFields {
   public SteeringFields(Translations texts, RunView run) {
     this.texts = texts;
     this.begunEpochs = run.begunEpochs();
+    this.endsClock =
+        Optional.of(new Fault("run.steer.endsClock", List.of(), false))
+            .filter(any -> RunTexts.followsClock(run));
     this.currentRate =
         steered(run, SteerKey.LEARNING_RATE).orElse(run.hyperparameters().learningRate());
     rate.setPromptText(texts.formats().shortest(currentRate));
     int inAll =
-        steered(run, SteerKey.EPOCHS).map(Double::intValue).orElse(run.hyperparameters().epochs());
+        steered(run, SteerKey.EPOCHS)
+            .map(Double::intValue)
+            .orElse(EarlyStopping.plannedEpochs(run));
     epochs.setPromptText(Integer.toString(inAll));
     unusable =
         Bindings.createBooleanBinding(
@@ -128,7 +136,7 @@ public final class SteeringFields {
             rateFault(),
             isEmpty(epochs)
                 ? Optional.<Fault>empty()
-                : SettingCheck.epochs(epochs.getText(), begunEpochs))
+                : SettingCheck.epochs(epochs.getText(), begunEpochs).or(() -> endsClock))
         .flatMap(Optional::stream)
         .toList();
   }

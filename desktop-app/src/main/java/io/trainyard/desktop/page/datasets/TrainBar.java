@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.datasets;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
@@ -14,7 +15,6 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.shared.choice.ModelOption;
-import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.shared.choice.RunStarter;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -49,7 +49,8 @@ final class TrainBar extends VBox {
   private final Hyperlink why = new Hyperlink();
   private final Label reason = LabelFactory.wrapped("", "caption");
   private final Label error = LabelFactory.optional("danger-text");
-  private final Button quick = Buttons.withId("quick-run", "", this::trainQuickly);
+  private final Button quick = Buttons.withId("quick-run", "", () -> train(TimeText.QUICK));
+  private final Button best = Buttons.withId("best-run", "", () -> train(TimeText.BEST));
   private final BooleanProperty submitting = new SimpleBooleanProperty();
   private final Selection selection = new Selection();
   private @Nullable DatasetEntry entry;
@@ -69,8 +70,8 @@ final class TrainBar extends VBox {
             "other-model",
             texts.get("datasets.otherModel"),
             () -> whenSaved(this::nameInForm, context.navigation()::trainOn));
-    Nodes.collapseIfHidden(quick);
-    Stream.of(train, quick, other)
+    Nodes.collapseIfHidden(quick, best);
+    Stream.of(train, quick, best, other)
         .forEach(button -> button.disableProperty().bind(preview.saving().or(submitting)));
     model.setId("recommended-model");
     Nodes.fillWidth(model);
@@ -78,7 +79,8 @@ final class TrainBar extends VBox {
     Nodes.fillWidth(sentences);
     // The bar grows upwards with its sentences, so only its lower edge stays under the pointer.
     quick.setMaxWidth(Double.MAX_VALUE);
-    VBox buttons = new VBox(8, quick, new HBox(8, other, train));
+    best.setMaxWidth(Double.MAX_VALUE);
+    VBox buttons = new VBox(8, quick, best, new HBox(8, other, train));
     buttons.setAlignment(Pos.BOTTOM_RIGHT);
     buttons.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(train, Priority.ALWAYS);
@@ -170,6 +172,7 @@ final class TrainBar extends VBox {
   private void showUnknown(String key) {
     answer = null;
     quick.setVisible(false);
+    best.setVisible(false);
     model.setText(texts.get(key));
     plan.setText("");
     reason.setVisible(false);
@@ -186,13 +189,18 @@ final class TrainBar extends VBox {
       model.setText(texts.get("datasets.recommended", name(answer.best()), answer.time()));
       plan.setText(answer.sentences(entry));
       reason.setText(ReasonTexts.of(texts, answer.best().choice()));
-      quickTraining().ifPresent(offer -> quick.setText(offer.title(texts)));
-      quick.setVisible(quickTraining().isPresent());
+      showOffer(quick, answer.offer(TimeText.QUICK));
+      showOffer(best, answer.offer(TimeText.BEST));
     }
   }
 
+  private static void showOffer(Button button, Optional<String> title) {
+    button.setVisible(title.isPresent());
+    title.ifPresent(button::setText);
+  }
+
   /** Returns the name that the master will give to the run. */
-  private String name(Recommendation best) {
+  private String name(Recommendation run) {
     String dataset =
         entry instanceof DatasetEntry.Stored stored
             ? stored.view().name()
@@ -204,7 +212,7 @@ final class TrainBar extends VBox {
                 && LabelType.of(staged.upload().preview()).kind().hasBoxes();
     return RunNames.next(
         dataset,
-        ModelOption.of(best.model(), best.hyperparameters()).kind(boxes),
+        ModelOption.of(run.model(), run.hyperparameters()).kind(boxes),
         context.snapshot().runs().stream().map(RunView::name).filter(Objects::nonNull));
   }
 
@@ -226,32 +234,20 @@ final class TrainBar extends VBox {
   }
 
   private void train() {
-    Optional<QuickTraining> offer = quickTraining();
-    whenSaved(
-        DatasetView::id,
-        dataset -> submit(runs -> runs.submit(null, TaskRequest.ofDataset(dataset), offer)));
+    whenSaved(DatasetView::id, id -> submit(TaskRequest.ofDataset(id)));
   }
 
-  private Optional<QuickTraining> quickTraining() {
-    return Optional.ofNullable(answer).flatMap(known -> QuickTraining.of(known.best()));
+  private void train(String time) {
+    whenSaved(DatasetView::id, id -> submit(TaskRequest.ofDataset(id).withTime(time)));
   }
 
-  private void trainQuickly() {
-    quickTraining()
-        .ifPresent(
-            offer ->
-                whenSaved(
-                    DatasetView::id,
-                    dataset -> submit(runs -> runs.submit(offer.model(), offer.request(dataset)))));
-  }
-
-  private void submit(Function<RunStarter, String> training) {
+  private void submit(TaskRequest request) {
 
     submitting.set(true);
     context
         .run(
             texts.get("training.starting"),
-            progress -> training.apply(new RunStarter(context)),
+            progress -> new RunStarter(context).submit(null, request),
             runId -> {
               // The run may download what the plan has announced.
               askedFor = null;

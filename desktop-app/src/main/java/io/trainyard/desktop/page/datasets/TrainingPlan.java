@@ -6,8 +6,10 @@ import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.all.KindViews;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +29,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param weights the weights of the recommended encoder; null if there is none
  * @param training the expected time, without a download
+ * @param knowsTime false for an older master, which would refuse a time budget
  */
 record TrainingPlan(
-    Translations texts, Recommendation best, @Nullable EncoderView weights, Duration training) {
+    Translations texts,
+    Recommendation best,
+    @Nullable EncoderView weights,
+    Duration training,
+    boolean knowsTime) {
   /** The reasons that a user should read before the start. The time is in the heading. */
   private static final Set<String> NOTICES =
       Set.of(
@@ -52,7 +60,24 @@ record TrainingPlan(
             .map(encoder -> client.encoders().find(encoder.key()))
             .orElse(null);
     Duration training = Duration.ofSeconds(times.recommendedSeconds());
-    return Optional.of(new TrainingPlan(context.texts(), best, weights, training));
+    boolean knowsTime =
+        Stream.ofNullable(defaults.applicable())
+            .flatMap(List::stream)
+            .anyMatch(way -> way.keys().contains(HyperparameterCatalog.TIME.key()));
+    return Optional.of(new TrainingPlan(context.texts(), best, weights, training, knowsTime));
+  }
+
+  /** The text of the button for Quick or Best; empty if the master offers no such run. */
+  Optional<String> offer(String word) {
+    Optional<Duration> time =
+        word.equals(TimeText.QUICK)
+            ? Optional.ofNullable(best.quick()).map(quick -> Duration.ofSeconds(quick.seconds()))
+            : best.choice().codedReasons().stream()
+                .filter(reason -> reason.code().equals(ReasonCode.MORE_TIME.name()))
+                .map(reason -> Duration.ofMinutes(((Number) reason.values().get(0)).longValue()))
+                .findFirst();
+    return time.filter(any -> knowsTime)
+        .map(known -> texts.get("training." + word, texts.formats().expected(known)));
   }
 
   /** How the model is tested, what is downloaded, and what will make it worse. */

@@ -1,6 +1,8 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.AttemptView;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
@@ -55,22 +57,24 @@ record RunChartFlags(Translations texts) {
       String value = texts.formats().shortest(steering.value());
       String key =
           steering.key() == SteerKey.LEARNING_RATE ? "run.flag.learningRate" : "run.flag.epochs";
-      String from = texts.formats().shortest(before(run, steering));
+      String from = before(run, steering);
       long at = steering.requestedAt().toEpochMilli();
       flags.add(new ChartFlag(after, at, texts.get(key, from, value), ChartFlag.Kind.STEERING));
     }
   }
 
-  private static double before(RunView run, Steering steering) {
-    double value =
-        steering.key() == SteerKey.LEARNING_RATE
-            ? run.hyperparameters().learningRate()
-            : run.hyperparameters().epochs();
+  private String before(RunView run, Steering steering) {
+    Hyperparameters given = run.hyperparameters();
+    boolean rate = steering.key() == SteerKey.LEARNING_RATE;
+    String value =
+        !rate && TimeText.secondsOf(given) > 0
+            ? texts.get("run.flag.ofTime", TimeText.in(given.additional()))
+            : texts.formats().shortest(rate ? given.learningRate() : given.epochs());
     for (Steering earlier : run.steering()) {
       if (earlier.key() == steering.key()
           && earlier.applied()
           && earlier.request() < steering.request()) {
-        value = earlier.value();
+        value = texts.formats().shortest(earlier.value());
       }
     }
     return value;

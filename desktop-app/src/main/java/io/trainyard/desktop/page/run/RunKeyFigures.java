@@ -66,11 +66,12 @@ record RunKeyFigures(
 
   /**
    * Where the horizontal axis of the charts ends; NaN if that does not depend on the run's length.
-   * The curves of a very long run would be too narrow at first, so the axis grows with them.
+   * The curves of a very long run would be too narrow at first, so the axis grows with them. So it
+   * does with a time budget, whose planned end keeps moving.
    */
   double axisEnd() {
     long total = totalIterations();
-    if (total == 0 || run.state().isTerminal()) {
+    if (total == 0 || run.state().isTerminal() || RunTexts.followsClock(run)) {
       return Double.NaN;
     }
     double end = total;
@@ -97,10 +98,12 @@ record RunKeyFigures(
       // It ended before the first iteration, or its metrics are not loaded yet.
       return figure("epoch", LocalFormats.NONE, "");
     }
+    String key =
+        result == null && RunTexts.followsClock(run) ? "run.figure.ofAbout" : "run.figure.of";
     return figure(
         "epoch",
         // Metrics are newer than the run's progress.
-        texts.get("run.figure.of", epoch, Math.max(epoch, EarlyStopping.plannedEpochs(run))),
+        texts.get(key, epoch, Math.max(epoch, EarlyStopping.plannedEpochs(run))),
         EarlyStopping.epochOf(run) == null
             ? texts.get("run.figure.done", formats().percent(RunTexts.progress(run)))
             : texts.get("run.figure.stoppedEarly"));

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
@@ -37,8 +38,10 @@ final class TrainCommandLine {
             .append(isPretrained(run) ? "" : " " + run.model().name().toLowerCase(Locale.ROOT))
             .append(" --dataset ")
             .append(run.datasetId() == null ? run.dataset() : run.datasetId());
+    boolean timed = TimeText.secondsOf(run.hyperparameters()) > 0;
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
-      if (definition.group() == Group.BASIC
+      if ((definition.group() == Group.BASIC
+              && !(timed && definition == HyperparameterCatalog.EPOCHS))
           || run.hyperparameters().additional().containsKey(definition.key())
           || dependsOnDataset(definition, run)) {
         command.append(option(definition, run));

@@ -175,6 +175,7 @@ final class NewSearchViewModel {
         .filter(this::applies)
         .filter(known -> known != HyperparameterCatalog.FINE_TUNE)
         .filter(known -> known != HyperparameterCatalog.GRADIENT)
+        .filter(known -> known != HyperparameterCatalog.TIME)
         .filter(known -> !varies(known) && isUseful(known))
         .toList();
   }

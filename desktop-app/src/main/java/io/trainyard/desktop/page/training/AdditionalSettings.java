@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * stands for the default.
  */
 final class AdditionalSettings {
+  private static final List<String> METHOD = List.of("encoder", "recipe", "trees", "folds");
+
   private final HyperparameterTexts texts;
   private final Function<ModelOption, Hyperparameters> defaults;
   private final Map<String, StringProperty> typed = new HashMap<>();
@@ -220,6 +223,49 @@ final class AdditionalSettings {
         .collect(
             Collectors.toMap(
                 HyperparameterDefinition::key, definition -> value(definition, model)));
+  }
+
+  /** The input for the time, which all models share. */
+  StringProperty time() {
+    return typed(HyperparameterCatalog.TIME, ModelOption.PRETRAINED);
+  }
+
+  /** Whether the input asks for a time budget, even if the selected model can follow none. */
+  boolean asksForTime() {
+    return !TimeText.canonical(time().get()).orElse(TimeText.STANDARD).equals(TimeText.STANDARD);
+  }
+
+  boolean offersTime(ModelOption model) {
+    return !options.applicable().isEmpty() && offered(model).contains(HyperparameterCatalog.TIME);
+  }
+
+  boolean isTimed(ModelOption model) {
+    return asksForTime() && offersTime(model);
+  }
+
+  /** The changes and the method. With a time, the master chooses whatever is not stated. */
+  Map<String, Object> stated(ModelOption model) {
+    Map<String, Object> values = request(model);
+    values.keySet().retainAll(METHOD);
+    values.putAll(changed(model));
+    return values;
+  }
+
+  /** A preview repeats the changed values that it was asked about, so their defaults stay. */
+  Hyperparameters defaultsIn(Hyperparameters preview, ModelOption model) {
+    Hyperparameters settings = preview;
+    for (HyperparameterDefinition<?> setting : offered(model)) {
+      if (setting != HyperparameterCatalog.TIME && !options.dependent().contains(setting.key())) {
+        settings = withUsualIfChanged(settings, setting, model);
+      }
+    }
+    return settings;
+  }
+
+  private <T> Hyperparameters withUsualIfChanged(
+      Hyperparameters settings, HyperparameterDefinition<T> setting, ModelOption model) {
+    T usual = usual(setting, model);
+    return value(setting, model).equals(usual) ? settings : settings.with(setting, usual);
   }
 
   /** Replaces the input by these values, by key; the others get their defaults. */

@@ -93,10 +93,11 @@ final class AdditionalSettingsSection extends VBox {
 
   /** Shows the fields for a model type and the chosen dataset, and what is wrong with them. */
   void refresh(ModelOption model) {
-    // The cards of the model types edit the layers.
+    // The cards of the model types edit the layers, and the time has its own card.
     List<HyperparameterDefinition<?>> offered =
         settings.offered(model).stream()
             .filter(definition -> definition != HyperparameterCatalog.LAYERS)
+            .filter(definition -> definition != HyperparameterCatalog.TIME)
             .toList();
     List<?> defaults =
         offered.stream()

@@ -50,12 +50,14 @@ final class BasicFieldsGrid extends GridPane {
   }
 
   void showHints(TrainingOutlook outlook, String suggestedName) {
+    boolean timed = form.additional().isTimed(form.model().get());
+    epochs.lookup("#epochs").setDisable(timed);
     hint(
         epochs,
         form.epochsError(),
         outlook
             .estimatedTime()
-            .map(time -> texts.formats().expected(time))
+            .map(time -> timed ? texts.get("training.hint.timed") : texts.formats().expected(time))
             .orElse(texts.get("training.hint.epochs")));
     hint(
         batch,
@@ -64,7 +66,10 @@ final class BasicFieldsGrid extends GridPane {
             .map(each -> texts.get("training.hint.iterations", each))
             .orElse(texts.get("training.hint.batch")));
     hint(rate, form.rateError(), texts.get("training.hint.rate"));
-    hint(seed, form.seedError(), texts.get("training.hint.seed"));
+    hint(
+        seed,
+        form.seedError(),
+        texts.get(timed ? "training.hint.seedOfTimed" : "training.hint.seed"));
     hint(name, form.nameError(), texts.get("training.hint.name"));
     name.setPrompt(suggestedName);
     hint(tags, form.tagsError(), texts.get("training.hint.tags"));

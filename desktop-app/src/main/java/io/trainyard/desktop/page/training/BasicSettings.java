@@ -49,6 +49,10 @@ final class BasicSettings {
     }
   }
 
+  void revertEpochs() {
+    epochs.set(usual.get(epochs));
+  }
+
   /** Whether epochs, batch size and learning rate are unedited. */
   boolean hasDefaults() {
     return usual.keySet().stream().noneMatch(this::isEdited);

@@ -3,6 +3,8 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.internal.text.TimeText;
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunView;
@@ -28,6 +30,10 @@ final class CardNetworks {
   private final Runnable onAnswer;
   private final Map<ModelOption, NetworkPreviews> previews = new HashMap<>();
   private final NetworkPreviews ofClone;
+
+  /** The selected model with Quick, Standard and Best. */
+  private final Map<String, NetworkPreviews> ofTimes = new HashMap<>();
+
   private long freeWorkers;
 
   CardNetworks(PageContext context, NewTrainingViewModel form, Runnable onAnswer) {
@@ -36,12 +42,14 @@ final class CardNetworks {
     this.onAnswer = onAnswer;
     this.ofClone = new NetworkPreviews(context, onAnswer);
     form.dataset().addListener((o, before, now) -> previews.clear());
+    form.dataset().addListener((o, before, now) -> ofTimes.clear());
   }
 
   /** Asks about each model whose settings have changed, once the form has its defaults. */
   void update(boolean ready) {
     forgetIfWorkersChanged();
-    updateClone(ready && context.isConnected() && form.firstError().isEmpty());
+    boolean valid = ready && context.isConnected() && form.firstError().isEmpty();
+    updateClone(valid);
     for (ModelOption model : ModelOption.all()) {
       NetworkPreviews preview =
           previews.computeIfAbsent(model, any -> new NetworkPreviews(context, onAnswer));
@@ -55,6 +63,32 @@ final class CardNetworks {
         preview.pause();
       }
     }
+    if (valid && form.additional().offersTime(form.model().get())) {
+      TimeChoice.WORDS.forEach(this::askAboutTime);
+    }
+  }
+
+  private void askAboutTime(String time) {
+    NetworkPreviews preview =
+        ofTimes.computeIfAbsent(time, any -> new NetworkPreviews(context, onAnswer));
+    ModelOption model = form.model().get();
+    // Standard is what the form has while it asks for no time.
+    boolean asShown = time.equals(TimeText.STANDARD) && !form.additional().isTimed(model);
+    CloneEdits clone = form.cloneEdits().orElse(null);
+    if (clone == null) {
+      TaskRequest request = request(model, form.additional().stated(model));
+      preview.ask(model.type(), asShown ? request : request.withTime(time));
+    } else {
+      CloneRequest edits = clone.request(context.snapshot().datasets().of(clone.parent()), null);
+      preview.askAboutClone(clone.parent().runId(), asShown ? edits : edits.withTime(time));
+    }
+  }
+
+  /** The run that one of {@link TimeChoice#WORDS} gives; empty if the master would refuse it. */
+  Optional<NetworkPreview> withTime(String time) {
+    return Optional.ofNullable(ofTimes.get(time))
+        .flatMap(NetworkPreviews::latest)
+        .filter(preview -> preview.problem() == null);
   }
 
   /** The time and the default epochs depend on the computers that can help. */
@@ -69,6 +103,7 @@ final class CardNetworks {
     if (free != freeWorkers) {
       freeWorkers = free;
       previews.values().forEach(NetworkPreviews::pause);
+      ofTimes.values().forEach(NetworkPreviews::pause);
       ofClone.pause();
     }
   }
@@ -91,7 +126,10 @@ final class CardNetworks {
 
   /** Empty if the master has described no network. */
   Optional<NetworkPreview> of(ModelOption model) {
-    return Optional.ofNullable(previews.get(model))
+    // What Quick and Best mean for a clone depends on what its parent has stated.
+    boolean cloned = form.parent().isPresent() && model.equals(form.model().get());
+    return Optional.ofNullable(
+            cloned && form.additional().isTimed(model) ? ofClone : previews.get(model))
         .flatMap(NetworkPreviews::latest)
         .filter(preview -> canTrain(model) && !preview.table().isEmpty());
   }
@@ -127,6 +165,9 @@ final class CardNetworks {
 
   /** A clone's default layers are stated, too, because the dataset's may be others. */
   private Map<String, Object> settingsOf(ModelOption model) {
+    if (form.parent().isEmpty() && form.additional().isTimed(model)) {
+      return form.additional().stated(model);
+    }
     return form.additional().fineTunes(model)
         ? form.additional().request(model)
         : settingsWith(model, form.additional().value(HyperparameterCatalog.LAYERS, model));

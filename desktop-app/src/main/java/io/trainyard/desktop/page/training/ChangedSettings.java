@@ -41,6 +41,7 @@ record ChangedSettings(Set<String> keys, boolean any) {
             && isOneOf(
                 why,
                 ReasonCode.TRAINING_MINUTES,
+                ReasonCode.MORE_TIME,
                 ReasonCode.SHARED_EPOCHS,
                 ReasonCode.SHARED_MINUTES))
         || (keys.contains(MIRROR.key())

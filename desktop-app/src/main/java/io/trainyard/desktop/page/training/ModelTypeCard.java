@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.training;
 
 import static io.trainyard.contract.run.HyperparameterCatalog.FILTERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
+import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
 import io.trainyard.contract.encoder.Encoder;
@@ -96,7 +97,8 @@ final class ModelTypeCard extends VBox {
         Stream.of(own, parameters).flatMap(Optional::stream).collect(Collectors.joining(" · "));
     boolean usual =
         Collections.disjoint(
-            settings.changed(model).keySet(), List.of(UNITS.key(), FILTERS.key(), LAYERS.key()));
+            settings.changed(model).keySet(),
+            List.of(UNITS.key(), FILTERS.key(), LAYERS.key(), TIME.key()));
     editable = !settings.fineTunes(model);
     settings
         .encoder(model)

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.training;
 
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
@@ -13,7 +14,6 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.choice.ModelOption;
-import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.shared.choice.RunStarter;
 import io.trainyard.desktop.shared.dataset.DataChooser;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -46,6 +46,7 @@ public final class NewTrainingPage extends Page {
   private final DatasetChoice dataset;
   private final BasicFieldsGrid basics;
   private final AdditionalSettingsSection more;
+  private final TimeChoice time;
   private final StartColumn startColumn;
   private final MasterCheck check;
   private final ScrollPane scroll;
@@ -68,9 +69,8 @@ public final class NewTrainingPage extends Page {
     HyperparameterTexts names = new HyperparameterTexts(texts);
     basics = new BasicFieldsGrid(texts, form);
     more = new AdditionalSettingsSection(names, form.additional(), context.preferences());
-    startColumn =
-        new StartColumn(
-            texts, this::start, () -> form.quick().ifPresent(this::startQuick), this::race);
+    time = new TimeChoice(texts, form);
+    startColumn = new StartColumn(texts, this::start, this::race);
     scroll = build();
     setContent(scroll);
     bind();
@@ -111,8 +111,10 @@ public final class NewTrainingPage extends Page {
   private Node settings() {
     TitledCard titledCard =
         new TitledCard(texts.get("training.settings"), dataset.reason(), basics, more);
-    HBox.setHgrow(titledCard, Priority.ALWAYS);
-    return titledCard;
+    VBox.setVgrow(titledCard, Priority.ALWAYS);
+    VBox column = new VBox(16, time, titledCard);
+    HBox.setHgrow(column, Priority.ALWAYS);
+    return column;
   }
 
   private void bind() {
@@ -147,7 +149,7 @@ public final class NewTrainingPage extends Page {
     basics.showHints(outlook, suggestedName(form.model().get(), List.of()));
     more.refresh(form.model().get());
     startColumn.showSteps(outlook);
-    startColumn.showQuick(form.quick());
+    time.show(networks);
     updateButtons();
   }
 
@@ -203,7 +205,7 @@ public final class NewTrainingPage extends Page {
         open ? form.requests().openRequest(suggested) : form.requests().request(suggested);
     CloneEdits clone = form.cloneEdits().orElse(null);
     if (clone == null) {
-      Optional<QuickTraining> quick = form.quick();
+      TaskRequest quick = form.requests().withTime(request, model, TimeText.QUICK);
       startRun(
           progress -> new RunStarter(context).submit(open ? null : model.type(), request, quick));
     } else {
@@ -211,11 +213,6 @@ public final class NewTrainingPage extends Page {
           clone.request(context.snapshot().datasets().of(clone.parent()), request.name());
       startRun(progress -> starter.submitClone(model.type(), request, clone.parent(), edits));
     }
-  }
-
-  private void startQuick(QuickTraining quick) {
-    TaskRequest typed = form.requests().request(suggestedName(form.model().get(), List.of()));
-    startRun(progress -> new RunStarter(context).submit(quick.model(), quick.inPlaceOf(typed)));
   }
 
   private void startRun(BlockingWork<String> submission) {

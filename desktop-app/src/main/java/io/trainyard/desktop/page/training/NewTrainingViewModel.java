@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -13,7 +14,6 @@ import io.trainyard.desktop.control.hyperparameter.SettingCheck;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.ModelOptions;
-import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
@@ -63,6 +63,7 @@ final class NewTrainingViewModel {
     additional
         .typed(HyperparameterCatalog.FINE_TUNE, ModelOption.PRETRAINED)
         .addListener((o, before, now) -> updateUneditedFields());
+    additional.time().addListener((o, before, now) -> updateUneditedFields());
   }
 
   /** What suits one dataset rarely suits another. Only a clone takes its settings along. */
@@ -155,12 +156,6 @@ final class NewTrainingViewModel {
     return basic.hasDefaults() && additional.changed(model.get()).isEmpty();
   }
 
-  /** The quick run has settings of its own, so it is offered only until the user enters any. */
-  Optional<QuickTraining> quick() {
-    return QuickTraining.of(options.recommendation())
-        .filter(offer -> choice().isPresent() && hasDefaultSettings());
-  }
-
   boolean usesTabularRecipe() {
     return TabularRecipe.NAME.equals(
         additional.request(model.get()).get(HyperparameterCatalog.RECIPE.key()));
@@ -203,6 +198,9 @@ final class NewTrainingViewModel {
   }
 
   private void updateUneditedFields() {
+    if (additional.isTimed(model.get())) {
+      basic.revertEpochs();
+    }
     if (clone == null) {
       basic.follow(defaultsOf(model.get()));
     }
@@ -210,8 +208,11 @@ final class NewTrainingViewModel {
 
   /** Follows the defaults that the master has for the present settings of a model. */
   void fitDefaults(ModelOption option, Hyperparameters completed) {
-    Hyperparameters fitted = option.equals(model.get()) ? basic.defaultsIn(completed) : completed;
+    Hyperparameters chosen = additional.defaultsIn(completed, option);
+    Hyperparameters fitted = option.equals(model.get()) ? basic.defaultsIn(chosen) : chosen;
     if (clone == null && !fitted.equals(previews.put(option, fitted))) {
+      // Other layers need other settings.
+      additional.use(options, encoders(), null);
       updateUneditedFields();
     }
   }
@@ -223,7 +224,11 @@ final class NewTrainingViewModel {
       usual = FineTuningRecipe.inPlaceOf(usual).without(HyperparameterCatalog.FINE_TUNE);
     }
     Hyperparameters preview = previews.get(option);
-    return preview == null || preview.fineTunes() != tunes ? usual : options.fit(usual, preview);
+    return preview == null
+            || preview.fineTunes() != tunes
+            || (TimeText.secondsOf(preview) > 0 && !additional.asksForTime())
+        ? usual
+        : options.fit(usual, preview);
   }
 
   boolean hasPreview(ModelOption option) {

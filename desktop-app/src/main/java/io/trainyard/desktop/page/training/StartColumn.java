@@ -4,11 +4,9 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -24,15 +22,13 @@ final class StartColumn extends VBox {
   private final Translations texts;
   private final VBox steps = new VBox(10);
   private final Button start;
-  private final Button quick;
   private final Button race;
   private final Label problem = LabelFactory.optional("field-hint", "wrong");
 
-  StartColumn(Translations texts, Runnable onStart, Runnable onQuick, Runnable onRace) {
+  StartColumn(Translations texts, Runnable onStart, Runnable onRace) {
     super(16);
     this.texts = texts;
     start = Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("training.start"), onStart);
-    quick = Buttons.withId("quick-run", "", onQuick);
     race = Buttons.of("", onRace);
     arrange();
   }
@@ -43,13 +39,12 @@ final class StartColumn extends VBox {
     start.setDefaultButton(true);
     race.setMaxWidth(Double.MAX_VALUE);
     race.setId("race");
-    quick.setMaxWidth(Double.MAX_VALUE);
-    Nodes.collapseIfHidden(quick, race);
+    Nodes.collapseIfHidden(race);
     problem.setMaxWidth(Double.MAX_VALUE);
     problem.setAlignment(Pos.CENTER);
     problem.setId("start-problem");
     // Above the explanation, the buttons are visible in a small window, too.
-    VBox buttons = new VBox(8, start, race, quick, problem);
+    VBox buttons = new VBox(8, start, race, problem);
     TitledCard explanation = new TitledCard(texts.get("training.will"), steps);
     VBox.setVgrow(explanation, Priority.ALWAYS);
     getChildren().addAll(buttons, explanation);
@@ -68,15 +63,9 @@ final class StartColumn extends VBox {
   /** Offers a race only between several models. */
   void showButtons(boolean disabled, int racers) {
     start.setDisable(disabled);
-    quick.setDisable(disabled);
     race.setDisable(disabled);
     race.setText(texts.get("training.race", racers));
     race.setVisible(racers > 1);
-  }
-
-  void showQuick(Optional<QuickTraining> offer) {
-    quick.setVisible(offer.isPresent());
-    offer.ifPresent(known -> quick.setText(known.title(texts)));
   }
 
   void showProblem(String text) {

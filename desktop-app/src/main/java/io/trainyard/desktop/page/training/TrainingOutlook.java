@@ -4,8 +4,12 @@ import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,16 +52,34 @@ record TrainingOutlook(
     if (form.growsTrees()) {
       steps.add(texts.get("training.will.trees"));
     }
-    form.iterationsPerEpoch()
-        .filter(each -> form.epochsError().isEmpty())
-        .ifPresent(
-            each ->
-                steps.add(
-                    texts.get(
-                        stopsEarly() ? "training.will.stop" : "training.will.learn",
-                        each * Integer.parseInt(form.epochs().get().strip()))));
+    clockStep().or(this::iterationsStep).ifPresent(steps::add);
     steps.add(texts.get("training.will.keep"));
     return steps;
+  }
+
+  private Optional<String> clockStep() {
+    ModelOption model = form.model().get();
+    NetworkPreview preview = networks.of(model).orElse(null);
+    Hyperparameters run = preview == null ? null : preview.hyperparameters();
+    if (preview == null || run == null || !form.additional().isTimed(model)) {
+      return Optional.empty();
+    } else if (TimeText.secondsOf(run) == 0) {
+      return Optional.of(texts.get("training.will.untimed"));
+    }
+    boolean spare =
+        preview.problem() == null && preview.expectedSeconds() < TimeText.secondsOf(run);
+    String key = spare ? "training.will.spare" : "training.will.clock";
+    return Optional.of(texts.get(key, TimeText.in(run.additional()), run.epochs()));
+  }
+
+  private Optional<String> iterationsStep() {
+    return form.iterationsPerEpoch()
+        .filter(each -> form.epochsError().isEmpty())
+        .map(
+            each ->
+                texts.get(
+                    stopsEarly() ? "training.will.stop" : "training.will.learn",
+                    each * Integer.parseInt(form.epochs().get().strip())));
   }
 
   private Optional<Encoder> encoder() {

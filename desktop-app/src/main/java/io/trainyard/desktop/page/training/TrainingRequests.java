@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.training;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.shared.choice.ModelOption;
@@ -35,7 +36,9 @@ record TrainingRequests(NewTrainingViewModel form) {
     Integer epochs = alike ? (int) BasicSettings.whole(form.epochs()) : usual.epochs();
     Integer batch = alike ? (int) BasicSettings.whole(form.batchSize()) : usual.batchSize();
     if (form.parent().isEmpty()
-        && (form.hasPreview(model) || form.additional().changed(model).isEmpty())) {
+        && (form.hasPreview(model)
+            || form.additional().isTimed(model)
+            || form.additional().changed(model).isEmpty())) {
       // The master chooses the same, and again for a clone on other data.
       epochs = ifChanged(usual.epochs(), epochs);
       batch = ifChanged(usual.batchSize(), batch);
@@ -46,17 +49,26 @@ record TrainingRequests(NewTrainingViewModel form) {
       form.options().dependent().forEach(additional::remove);
       additional.putAll(form.additional().changed(model));
     }
-    return new TaskRequest(
-        form.dataset().get().strip(),
-        epochs,
-        batch,
-        rate,
-        BasicSettings.whole(form.seed()),
-        null,
-        name,
-        tags,
-        null,
-        additional);
+    TaskRequest request =
+        new TaskRequest(
+            form.dataset().get().strip(),
+            epochs,
+            batch,
+            rate,
+            BasicSettings.whole(form.seed()),
+            null,
+            name,
+            tags,
+            null,
+            additional);
+    return form.parent().isEmpty() && form.additional().isTimed(model)
+        ? withTime(request, model, form.additional().value(HyperparameterCatalog.TIME, model))
+        : request;
+  }
+
+  /** Leaves out the defaults that the form shows, so that the master fits them to the time. */
+  TaskRequest withTime(TaskRequest request, ModelOption model, String time) {
+    return request.withAdditional(form.additional().stated(model)).withTime(time);
   }
 
   /** Whether the master is to choose the encoder, so that the run records why it was chosen. */

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.ApplicableSettings;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
@@ -78,9 +79,14 @@ public record ModelOptions(
     return defaults.rules() == null ? List.of() : defaults.rules().dependent();
   }
 
-  /** Replaces the dependent defaults by those of the master's preview of a request without them. */
+  /**
+   * Replaces the dependent defaults by those of the master's preview of a request without them. All
+   * defaults depend on a time budget.
+   */
   public Hyperparameters fit(Hyperparameters usual, Hyperparameters preview) {
-    Map<String, Object> fitted = new HashMap<>(usual.additional());
+    Hyperparameters base =
+        TimeText.secondsOf(preview) > 0 ? preview.without(HyperparameterCatalog.TIME) : usual;
+    Map<String, Object> fitted = new HashMap<>(base.additional());
     dependent.forEach(key -> fitted.compute(key, (same, old) -> preview.additional().get(key)));
     return new Hyperparameters(
         preview.epochs(), preview.batchSize(), preview.learningRate(), usual.seed(), fitted);

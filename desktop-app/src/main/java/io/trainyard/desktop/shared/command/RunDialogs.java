@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.command;
 
+import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.AnnotateRequest;
@@ -105,7 +106,11 @@ record RunDialogs(Translations texts) {
 
   /** Asks for the number of additional epochs and, if there is a choice, where to start. */
   void continueRun(@Nullable Window over, RunView run, Consumer<ContinueRequest> then) {
-    ContinueFields input = new ContinueFields(texts, run, run.hyperparameters().epochs());
+    int epochs =
+        RunTexts.followsClock(run)
+            ? EarlyStopping.plannedEpochs(run)
+            : run.hyperparameters().epochs();
+    ContinueFields input = new ContinueFields(texts, run, epochs);
 
     Label wrong = LabelFactory.wrapped("", "field-hint", "wrong");
     wrong

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.text.ModelNames;
@@ -125,7 +126,7 @@ record ModelRow(
         null,
         checkpoint.iteration(),
         progress == null ? checkpoint.epoch() : progress.epoch(),
-        progress == null ? run.hyperparameters().epochs() : progress.epochs(),
+        progress == null ? EarlyStopping.plannedEpochs(run) : progress.epochs(),
         List.of());
   }
 }

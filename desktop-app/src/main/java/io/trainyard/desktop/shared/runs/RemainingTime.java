@@ -11,6 +11,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.PreparationProgress;
+import io.trainyard.desktop.text.RunTexts;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -52,7 +53,10 @@ public final class RemainingTime {
     long left = Math.max(0, progress.totalIterations() - progress.iteration());
     double share = (double) left / Math.max(1, progress.totalIterations());
     double measured = left * millis / (last.iteration() - first.iteration());
-    double steered = (double) progress.epochs() / run.hyperparameters().epochs();
+    double steered =
+        RunTexts.followsClock(run)
+            ? 1
+            : (double) progress.epochs() / run.hyperparameters().epochs();
     // The estimate counts only free computers, so it lacks those that help with this run.
     double expected =
         progress.workers() == null ? share * steered * telemetry.expected().toMillis() : 0;

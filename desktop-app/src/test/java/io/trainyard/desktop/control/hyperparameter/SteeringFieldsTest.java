@@ -65,6 +65,25 @@ class SteeringFieldsTest {
   }
 
   @Test
+  void saysThatOtherEpochsEndATimeBudget() throws Exception {
+    RunView timed =
+        SampleRuns.run(
+            "a",
+            RunState.RUNNING,
+            run -> {
+              run.putArray("steering");
+              run.withObject("/hyperparameters").put("time", "30m");
+            });
+    SteeringFields fields =
+        WindowThread.get(() -> new SteeringFields(new Translations(Language.ENGLISH), timed));
+
+    fields.epochs().setText("50");
+
+    assertThat(fields.hint().getText()).contains("no longer keeps to its time");
+    assertThat(fields.unusable().get()).isFalse();
+  }
+
+  @Test
   void hasNothingToSendAtFirst() throws Exception {
     assertThat(fields().unusable().get()).isTrue();
     assertThat(fields().hint().getText()).isEmpty();

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatasetsPageTest {
   @TempDir Path folder;
@@ -125,13 +126,11 @@ class DatasetsPageTest {
     assertThat(master.body("/send_task/")).isEqualTo("{\"dataset\":\"titanic-2\"}");
   }
 
-  @Test
-  void showsMirroringAndOffersAQuickRunBesideALongDefault() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"quick", "best"})
+  void showsMirroringAndOffersOtherTimesBesideALongDefault(String time) throws Exception {
     master
-        .on(
-            "/api/v1/datasets/",
-            new DatasetDefaultsView(
-                "d", List.of(), SampleOptions.longTraining(), new ExpectedTimes(300, Map.of())))
+        .on("/api/v1/datasets/", SampleOptions.withTimeBudget("d"))
         .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
 
     String shown =
@@ -139,12 +138,12 @@ class DatasetsPageTest {
             Language.ENGLISH,
             () -> {
               String text = barText();
-              fire("#quick-run");
+              fire("#" + time + "-run");
               return text;
             });
 
     assertThat(shown).contains("about 5 minutes", "mirrors the pictures");
-    assertThat(master.body("/send_task/")).contains("\"epochs\":2", "convnet-small");
+    assertThat(master.body("/send_task/")).contains("\"time\":\"" + time).doesNotContain("epochs");
   }
 
   @Test

@@ -52,7 +52,7 @@ class TrainingPlanTest {
             ModelType.MLP,
             new Hyperparameters(30, 16, 0.001, 42, Map.of("folds", folds)),
             new ModelChoice("", List.of(reasons)));
-    return new TrainingPlan(new Translations(Language.ENGLISH), best, null, Duration.ZERO)
+    return new TrainingPlan(new Translations(Language.ENGLISH), best, null, Duration.ZERO, true)
         .sentences(new DatasetEntry.Staged(Json.read(Json.bytes(json), StagedUpload.class)));
   }
 }

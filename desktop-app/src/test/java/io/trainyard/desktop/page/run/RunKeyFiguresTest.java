@@ -51,6 +51,29 @@ class RunKeyFiguresTest {
   }
 
   @Test
+  void moreEpochsThanExpectedDoNotProlongATimeBudget() {
+    telemetry.expect(Duration.ofMinutes(30));
+    telemetry.metrics(
+        ExampleRun.metrics().metrics().stream().filter(m -> m.iteration() <= 20).toList());
+    RunProgress progress =
+        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 1, 60, 20, 25_800, null, null);
+    RunView run =
+        SampleRuns.run(
+            "a",
+            RunState.RUNNING,
+            json -> {
+              json.putPOJO("progress", progress).putNull("result").putArray("steering");
+              json.withObject("/hyperparameters").put("time", "30m").put("epochs", 6);
+            });
+    var figures = new RunKeyFigures(translations, run, telemetry, Instant.EPOCH, List.of());
+
+    assertThat(RemainingTime.of(run, telemetry).orElseThrow())
+        .isBetween(Duration.ofMinutes(28), Duration.ofMinutes(31));
+    assertThat(value(figures, "Epoch")).endsWith(" of ≈60");
+    assertThat(TrainCommandLine.of(run)).contains("--time 30m").doesNotContain("--epochs");
+  }
+
+  @Test
   void showsProgressAndRemainingTimeOfARunningRun() {
     List<Metric> half =
         ExampleRun.metrics().metrics().stream().filter(m -> m.iteration() <= 1_290).toList();

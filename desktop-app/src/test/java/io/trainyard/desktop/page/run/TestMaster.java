@@ -74,11 +74,11 @@ public final class TestMaster implements AutoCloseable {
     server.createContext(
         path,
         exchange -> {
+          bodies.put(
+              path, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
           Object body = source.apply(String.valueOf(exchange.getRequestURI().getQuery()));
           requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
           queries.put(path, String.valueOf(exchange.getRequestURI().getQuery()));
-          bodies.put(
-              path, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
           boolean previewsClone = exchange.getRequestURI().getPath().endsWith("/clone/preview");
           reply(exchange, previewsClone && !path.endsWith("/preview") ? NO_ROUTE : body);
         });

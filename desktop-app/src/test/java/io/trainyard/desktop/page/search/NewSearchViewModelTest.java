@@ -143,7 +143,9 @@ class NewSearchViewModelTest {
 
     form.method().set(SearchMethod.RANDOM);
 
-    assertThat(form.free()).contains(HyperparameterCatalog.EPOCHS);
+    assertThat(form.free())
+        .contains(HyperparameterCatalog.EPOCHS)
+        .doesNotContain(HyperparameterCatalog.TIME);
   }
 
   @Test

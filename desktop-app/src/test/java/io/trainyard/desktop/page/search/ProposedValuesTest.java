@@ -21,7 +21,7 @@ class ProposedValuesTest {
   @EnumSource
   void everyHyperparameterAllowsItsProposedValues(ModelType model) {
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.all()) {
-      if (known.defaultOf(model).isPresent()) {
+      if (known.defaultOf(model).isPresent() && known != HyperparameterCatalog.TIME) {
         for (SearchMethod method : SearchMethod.values()) {
           String proposed =
               new ProposedValues(SampleOptions.photos(), ModelOption.of(model), method).of(known);

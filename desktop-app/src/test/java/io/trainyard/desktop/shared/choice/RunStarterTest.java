@@ -6,6 +6,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.NetworkPreview;
@@ -39,9 +40,9 @@ class RunStarterTest {
   private final TestMaster master = new TestMaster();
   private final FakeWindow window = new FakeWindow();
 
-  /** A hundred epochs take eight hours, and one takes five minutes. */
+  /** A hundred epochs take eight hours, and one takes five minutes. No time applies. */
   private final Deque<Object> previews =
-      new ArrayDeque<>(List.of(preview(100, 28_800), preview(1, 298)));
+      new ArrayDeque<>(List.of(preview(100, 28_800), preview(1, 298), preview(1, 298)));
 
   @BeforeEach
   void answer() throws Exception {
@@ -86,6 +87,19 @@ class RunStarterTest {
     assertThat(window.opened()).containsExactly("b");
   }
 
+  @ParameterizedTest
+  @CsvSource({"submit, /send_task/", "clone, /api/v1/runs/a/", "retry, /api/v1/runs/a/"})
+  void theQuickRunHasATimeWhereOneApplies(String way, String path) throws Exception {
+    Hyperparameters timed =
+        Hyperparameters.defaultsOf(ModelType.CNN).with(HyperparameterCatalog.TIME, "8m");
+    previews.addFirst(
+        new NetworkPreview(ModelType.CNN, timed, "", List.of(), List.of(), 0, 0, 480, null));
+    previews.addFirst(preview(100, 1920));
+
+    assertThat(start(way, "Quick")).contains("Quick run (about 8 minutes)");
+    assertThat(master.body(path)).contains("\"time\":\"quick\"").doesNotContain("epochs");
+  }
+
   @Test
   void tenMinutesNeedNoQuestion() throws Exception {
     previews.addFirst(preview(100, 600));
@@ -96,6 +110,7 @@ class RunStarterTest {
 
   @Test
   void offersNoQuickRunThatTakesNearlyAsLong() throws Exception {
+    previews.addFirst(preview(100, 29_000));
     previews.addFirst(preview(100, 29_000));
 
     assertThat(start("submit", "Cancel")).isNotEmpty().noneMatch(text -> text.contains("uick"));

@@ -85,6 +85,13 @@ public record CloneRequest(
         additional);
   }
 
+  /** Returns a copy with a value of {@link HyperparameterCatalog#TIME} in place of the epochs. */
+  public CloneRequest withTime(String time) {
+    var all = LayerSettings.merged(additional, Map.of(HyperparameterCatalog.TIME.key(), time));
+    return new CloneRequest(
+        model, dataset, null, batchSize, learningRate, seed, workers, name, tags, priority, all);
+  }
+
   /** The requested model type, or that of the existing run. Throws UNKNOWN_MODEL_TYPE. */
   public ModelType modelOr(ModelType parents) {
     if (model == null) {

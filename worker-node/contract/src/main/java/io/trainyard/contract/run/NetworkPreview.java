@@ -2,6 +2,7 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.model.LayerView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,5 +43,10 @@ public record NetworkPreview(
   public static NetworkPreview refused(
       @Nullable ModelType model, @Nullable Hyperparameters hyperparameters, Problem problem) {
     return new NetworkPreview(model, hyperparameters, "", List.of(), List.of(), 0, 0, 0, problem);
+  }
+
+  /** Returns whether the run follows the clock. It gets no time where that would have no effect. */
+  public boolean hasTimeBudget() {
+    return hyperparameters != null && TimeText.secondsOf(hyperparameters) > 0;
   }
 }

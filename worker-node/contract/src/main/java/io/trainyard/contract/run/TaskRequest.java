@@ -95,6 +95,13 @@ public record TaskRequest(
         dataset, epochs, batchSize, learningRate, seed, workers, name, other, priority, additional);
   }
 
+  /** Returns a copy with a value of {@link HyperparameterCatalog#TIME} in place of the epochs. */
+  public TaskRequest withTime(String time) {
+    Map<String, Object> all = new HashMap<>(additional);
+    all.put(HyperparameterCatalog.TIME.key(), time);
+    return withEpochs(null).withAdditional(all);
+  }
+
   public TaskRequest withAdditional(Map<String, Object> other) {
     return new TaskRequest(
         dataset, epochs, batchSize, learningRate, seed, workers, name, tags, priority, other);
