@@ -118,6 +118,8 @@ public enum ReasonCode {
   CHOSE_DETECTOR,
   /** A detector sees tiles (their number along each side, a resolution without tiles). */
   SEES_TILES,
+  /** A worker cannot train a detector with these tiles (needed megabytes, available ones). */
+  TILES_TOO_LARGE,
   /** The accurate encoder would take too long (fast encoder, accurate one, its minutes). */
   CHOSE_FAST_ENCODER,
   /** The master has chosen an encoder for texts (encoder, 1 if they are in English or else 0). */

@@ -20,7 +20,11 @@ public final class Batch {
   private static final int MIN_NUMBERS_IN_BULK = 64;
 
   private final int capacity;
-  private final int[] featureOrder;
+  private final int size;
+
+  /** Empty while it is the plain order and unused, because it is as large as an item. */
+  private int[] featureOrder;
+
   private final boolean copiesInBulk;
   private final float[] features;
   private double[] labels;
@@ -36,11 +40,11 @@ public final class Batch {
   public Batch(int capacity, int[] featureOrder) {
     this.capacity = capacity;
     this.limit = capacity;
-    this.featureOrder = featureOrder.clone();
+    this.size = featureOrder.length;
     this.copiesInBulk =
-        featureOrder.length >= MIN_NUMBERS_IN_BULK
-            && IntStream.range(0, featureOrder.length).allMatch(i -> featureOrder[i] == i);
-    this.features = new float[Math.multiplyExact(capacity, featureOrder.length)];
+        size >= MIN_NUMBERS_IN_BULK && IntStream.range(0, size).allMatch(i -> featureOrder[i] == i);
+    this.featureOrder = copiesInBulk ? new int[0] : featureOrder.clone();
+    this.features = new float[Math.multiplyExact(capacity, size)];
     this.labels = new double[capacity];
   }
 
@@ -63,6 +67,7 @@ public final class Batch {
   /** From now on, the augmenter changes all items from chunks. */
   public void augmentWith(PictureAugmenter changing) {
     augmenter = changing;
+    featureOrder = copiesInBulk ? IntStream.range(0, size).toArray() : featureOrder;
   }
 
   public void add(Chunk chunk, int index) {
@@ -80,7 +85,7 @@ public final class Batch {
   /** Copies and augments the items on the free threads. */
   void copyAdded() {
     int count = uncopied.size();
-    long worthwhile = (long) count * featureOrder.length / MIN_NUMBERS_OF_PIECE;
+    long worthwhile = (long) count * size / MIN_NUMBERS_OF_PIECE;
     ComputeThreads threads = ComputeThreads.shared();
     int pieces = count > 1 ? (int) Math.min(worthwhile, threads.free()) : 1;
     PictureAugmenter first = augmenter;
@@ -104,12 +109,12 @@ public final class Batch {
     for (int i = from; i < to; i++) {
       Source source = uncopied.get(i);
       int item = items - uncopied.size() + i;
-      int offset = item * featureOrder.length;
+      int offset = item * size;
       copyLabel(source.chunk, source.index, item);
       if (changing != null) {
         changing.copyItem(source.chunk, source.index, featureOrder, features, offset);
       } else if (copiesInBulk) {
-        source.chunk.copyInOrder(source.index, features, offset, featureOrder.length);
+        source.chunk.copyInOrder(source.index, features, offset, size);
       } else {
         source.chunk.copyItem(source.index, featureOrder, features, offset);
       }
@@ -131,9 +136,9 @@ public final class Batch {
 
   /** Adds an item of unsigned bytes, with label 0. */
   public void add(byte[] item) {
-    int offset = items * featureOrder.length;
-    for (int i = 0; i < featureOrder.length; i++) {
-      features[offset + i] = (item[featureOrder[i]] & 0xFF) * (1f / 255f);
+    int offset = items * size;
+    for (int i = 0; i < size; i++) {
+      features[offset + i] = (item[copiesInBulk ? i : featureOrder[i]] & 0xFF) * (1f / 255f);
     }
     labels[items] = 0;
     items++;
@@ -155,12 +160,12 @@ public final class Batch {
   }
 
   private void copyNumbers(float[] item) {
-    int offset = items * featureOrder.length;
+    int offset = items * size;
     if (copiesInBulk) {
-      System.arraycopy(item, 0, features, offset, featureOrder.length);
+      System.arraycopy(item, 0, features, offset, size);
       return;
     }
-    for (int i = 0; i < featureOrder.length; i++) {
+    for (int i = 0; i < size; i++) {
       features[offset + i] = item[featureOrder[i]];
     }
   }

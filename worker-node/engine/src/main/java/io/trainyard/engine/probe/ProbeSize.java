@@ -25,8 +25,10 @@ public record ProbeSize(int items, int itemsAtOnce, boolean fuses) {
     // Without fusion, the activations take about twice as much.
     long fitting = MAX_FLOATS / (2 * LayerMemory.itemFloats(network));
     boolean fuses = fitting < MIN_ITEMS_AT_ONCE;
+    // The items stay in the heap, and a single large map has thousands of places.
+    long held = Math.max(1, MAX_FLOATS / network.input().size());
     return new ProbeSize(
-        fuses ? Math.min(ITEMS, batchSize) : ITEMS,
+        (int) Math.min(held, fuses ? Math.min(ITEMS, batchSize) : ITEMS),
         (int) Math.max(MIN_ITEMS_AT_ONCE, Math.min(ITEMS, Long.highestOneBit(fitting))),
         fuses);
   }

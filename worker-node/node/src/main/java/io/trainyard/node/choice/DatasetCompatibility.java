@@ -37,6 +37,9 @@ public final class DatasetCompatibility {
     Encoder.of(spec.hyperparameters()).ifPresent(encoder -> checkEncoder(encoder, data::fits));
     FineTuningChoice.check(spec, data);
     checkShape(spec, data);
+    if (data.kind().requiredEncoder().isPresent()) {
+      new DetectorRecipes(data).checkMemory(spec.hyperparameters());
+    }
     int batch = spec.hyperparameters().batchSize();
     if (batch > dataset.trainingItems()) {
       throw TrainyardException.ofField(

@@ -3,91 +3,135 @@ package io.trainyard.node.choice;
 import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.Tiles;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.engine.detection.DetectorMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The settings of a detector for a dataset with boxes, from quick to accurate. */
+/**
+ * The settings of a detector for a dataset with boxes, from quick to accurate. The resolution gains
+ * most; see docs/decisions/0052-object-detection.md.
+ */
 record DetectorRecipes(TrainingData data) {
-  /** Each step of the resolution about halves or doubles the time. */
-  private static final int QUICK_SIDE = 280;
+  private static final int WITHOUT_TILES = 448;
 
-  private static final List<Integer> SIDES = List.of(QUICK_SIDE, 448, 672, 896);
+  /** Each step about doubles the time. */
+  private static final List<Integer> SIDES = List.of(280, WITHOUT_TILES, 672, 896, 1260);
+
+  /** A smaller step is not worth encoding the pictures again. */
+  private static final double MIN_STEP = 1.2;
+
+  private static final int MAX_ENLARGEMENT = 2;
+  private static final int SIDE_STEP = 6 * BoxLabel.PATCH;
   private static final List<Integer> LARGE_HEAD = List.of(128, 128, 128, 128);
   private static final int MORE_EPOCHS = 2;
 
   /** Returns the recipes in the order of their cost. One of them is {@link #standard}. */
   List<Hyperparameters> all() {
     Hyperparameters standard = standard();
-    int side = sideOf(standard);
+    int side = resolutionOf(standard) == Tiles.AS_STORED ? storedSide() : resolutionOf(standard);
     Stream<Hyperparameters> quicker =
-        SIDES.stream().filter(lower -> 1.2 * lower < side).map(this::at);
+        SIDES.stream().filter(lower -> MIN_STEP * lower < side).map(this::at);
+    Stream<Hyperparameters> finer =
+        SIDES.stream()
+            .filter(higher -> higher > MIN_STEP * side && higher <= MAX_ENLARGEMENT * storedSide())
+            .map(this::at);
     Stream<Hyperparameters> better =
-        Stream.concat(
-                Stream.of(standard),
-                SIDES.stream().filter(higher -> higher > 1.2 * side).map(this::at))
-            .map(this::withLargeHead)
-            .filter(this::fitsWorker);
+        Stream.concat(Stream.of(standard), finer).map(this::thorough).filter(this::fitsWorker);
     return Stream.of(quicker, Stream.of(standard), better).flatMap(some -> some).toList();
   }
 
-  /** Returns the default. It sees the stored pixels, unless many classes need too much memory. */
+  /** Returns the default. It sees all stored pixels, as far as the memory of a worker allows. */
   Hyperparameters standard() {
-    Hyperparameters usual = Hyperparameters.defaultsOf(ModelType.MLP, data.view());
-    return IntStream.iterate(storedSide(), side -> side > Tiles.MAX_TILE_SIDE, side -> side * 3 / 4)
+    if (storedSide() <= Tiles.MAX_TILE_SIDE) {
+      return Hyperparameters.defaultsOf(ModelType.MLP, data.view());
+    }
+    return IntStream.iterate(storedSide(), side -> side > WITHOUT_TILES, side -> side - SIDE_STEP)
         .mapToObj(this::at)
         .filter(this::fitsWorker)
         .findFirst()
-        .orElse(usual);
+        .orElseGet(() -> at(WITHOUT_TILES));
   }
 
-  Hyperparameters withResolutionOf(GivenSettings given) {
+  /** Returns the default for the resolution that a user has given, if there is one. */
+  Hyperparameters standard(GivenSettings given) {
     return given.values().get(RESOLUTION.key()) instanceof Number side
-        ? standard().with(RESOLUTION, RESOLUTION.fromJson(side))
+        ? at(RESOLUTION.fromJson(side).intValue())
         : standard();
   }
 
   /** Says that a recipe has tiles, and how to do without them. */
   Optional<CodedReason> aboutTiles(Hyperparameters recipe) {
-    int resolution = recipe.get(RESOLUTION, ModelType.MLP).intValue();
-    int count = Tiles.of(data.shape().length(0), data.shape().length(1), resolution).count();
+    int count =
+        Tiles.of(data.shape().length(0), data.shape().length(1), resolutionOf(recipe)).count();
     return count == 1
         ? Optional.empty()
-        : Optional.of(CodedReason.of(ReasonCode.SEES_TILES, count, 448));
+        : Optional.of(CodedReason.of(ReasonCode.SEES_TILES, count, WITHOUT_TILES));
+  }
+
+  /** Refuses tiles that would end a worker. Runs that 0.6.0 accepts stay possible. */
+  void checkMemory(Hyperparameters settings) {
+    if (aboutTiles(settings).isEmpty()) {
+      return;
+    }
+    long bytes = bytesOf(settings);
+    if (bytes > DetectorMemory.MAX_BYTES) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_HYPERPARAMETER,
+          RESOLUTION.key(),
+          CodedReason.of(
+              ReasonCode.TILES_TOO_LARGE,
+              bytes / 1_000_000 + 1,
+              DetectorMemory.MAX_BYTES / 1_000_000));
+    }
   }
 
   private Hyperparameters at(int side) {
-    return Hyperparameters.defaultsOf(ModelType.MLP, data.view()).with(RESOLUTION, (long) side);
+    return withFittingBatch(
+        Hyperparameters.defaultsOf(ModelType.MLP, data.view()).with(RESOLUTION, (long) side));
   }
 
-  private Hyperparameters withLargeHead(Hyperparameters recipe) {
+  private Hyperparameters thorough(Hyperparameters recipe) {
     Hyperparameters longer = recipe.withEpochs(MORE_EPOCHS * recipe.epochs());
-    Hyperparameters large = longer.with(UNITS, LARGE_HEAD);
+    Hyperparameters large = withFittingBatch(longer.with(UNITS, LARGE_HEAD));
     return fitsWorker(large) ? large : longer;
   }
 
-  private int sideOf(Hyperparameters recipe) {
-    int side = recipe.get(RESOLUTION, ModelType.MLP).intValue();
-    return side == Tiles.AS_STORED ? storedSide() : side;
-  }
-
-  private int storedSide() {
-    return Math.max(data.shape().length(0), data.shape().length(1));
+  private Hyperparameters withFittingBatch(Hyperparameters recipe) {
+    int small = Math.min(recipe.batchSize(), DetectorMemory.SMALL_BATCH);
+    return fitsWorker(recipe)
+        ? recipe
+        : new Hyperparameters(
+            recipe.epochs(), small, recipe.learningRate(), recipe.seed(), recipe.additional());
   }
 
   private boolean fitsWorker(Hyperparameters recipe) {
     try {
-      data.checkTrainable(ModelType.MLP, recipe);
-      return true;
-    } catch (TrainyardException tooLarge) {
+      return bytesOf(recipe) <= DetectorMemory.MAX_BYTES;
+    } catch (TrainyardException layersTooLarge) {
       return false;
     }
+  }
+
+  private long bytesOf(Hyperparameters recipe) {
+    return DetectorMemory.bytes(
+        data.layout(ModelType.MLP, recipe).description(), recipe.batchSize());
+  }
+
+  private static int resolutionOf(Hyperparameters recipe) {
+    return recipe.get(RESOLUTION, ModelType.MLP).intValue();
+  }
+
+  private int storedSide() {
+    return Math.max(data.shape().length(0), data.shape().length(1));
   }
 }

@@ -54,11 +54,11 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
 
   private Recommendation detector(CodedReason why, GivenSettings given) {
     DetectorRecipes recipes = new DetectorRecipes(data);
-    Hyperparameters seen = recipes.withResolutionOf(given);
+    Hyperparameters seen = recipes.standard(given);
     List<CodedReason> sentences = new ArrayList<>(List.of(why));
     recipes.aboutTiles(seen).ifPresent(sentences::add);
     sentences.add(encodingTime(seen));
-    return new Recommendation(ModelType.MLP, recipes.standard(), ModelChoice.of(sentences));
+    return new Recommendation(ModelType.MLP, seen, ModelChoice.of(sentences));
   }
 
   private Recommendation follow(ModelAdvice advice, GivenSettings given) {

@@ -188,7 +188,11 @@ public record RunSettings(ClusterResources cluster) {
   }
 
   static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
-    return given.encoderInFront().map(data::defaults).orElseGet(() -> data.defaults(model, given));
+    return given
+        .encoderInFront()
+        .filter(encoder -> data.kind().requiredEncoder().isEmpty())
+        .map(data::defaults)
+        .orElseGet(() -> data.defaults(model, given));
   }
 
   private static void checkForMnist(Encoder encoder) {

@@ -119,7 +119,7 @@ public record TrainingData(
     ConvnetDefaults convnet = new ConvnetDefaults(this, given);
     if (kind().requiredEncoder().isPresent()) {
       return model == ModelType.MLP
-          ? new DetectorRecipes(this).standard()
+          ? new DetectorRecipes(this).standard(given)
           : Hyperparameters.defaultsOf(model, view);
     } else if (model == ModelType.MLP && given.wantsTabularRecipe()) {
       return TabularRecipe.defaultsFor(view);

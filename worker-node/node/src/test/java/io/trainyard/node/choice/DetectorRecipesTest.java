@@ -42,6 +42,22 @@ class DetectorRecipesTest {
                 PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"))));
   }
 
+  private static void check(TrainingData data, Hyperparameters settings) {
+    DatasetCompatibility.check(TaskRequest.DEFAULTS.toSpec(ModelType.MLP, settings), data);
+  }
+
+  @Test
+  void aGivenResolutionGetsABatchThatFitsAndALargerOneIsRefused() {
+    TrainingData data = boxes(448, 3);
+    GivenSettings fine = GivenSettings.NONE.with(Map.of(RESOLUTION.key(), 1008));
+    Hyperparameters chosen = RunSettings.defaults(ModelType.MLP, fine, data);
+
+    check(data, chosen);
+    assertThat(chosen.batchSize()).isEqualTo(4);
+    assertThatThrownBy(() -> check(data, new Hyperparameters(1, 32, 0.01, 1, chosen.additional())))
+        .hasMessageContaining("a worker has 280 MB");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {392, 448, 896, 1260})
   void theRecipesCanBeTrainedAndTakeLongerAndLonger(int side) {
@@ -50,7 +66,7 @@ class DetectorRecipesTest {
 
     List<Hyperparameters> recipes = new DetectorRecipes(data).all();
 
-    recipes.forEach(recipe -> data.checkTrainable(ModelType.MLP, recipe));
+    recipes.forEach(recipe -> check(data, recipe));
     assertThat(recipes.indexOf(data.defaults(ModelType.MLP))).isBetween(1, recipes.size() - 2);
     assertThat(recipes.stream().map(recipe -> time.seconds(ModelType.MLP, recipe)))
         .isSorted()
@@ -84,10 +100,10 @@ class DetectorRecipesTest {
   @Test
   void onlyLargeItemsGetTilesAndManyClassesFewerOfThem() {
     assertThat(boxes(448, 3).defaults(ModelType.MLP).since()).isEqualTo(6);
-    assertThat(boxes(1260, 3).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))
-        .isEqualTo(1260);
-    assertThat(boxes(1260, 300).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))
-        .isBetween(519L, 1259L);
+    assertThat(boxes(1008, 3).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))
+        .isEqualTo(1008);
+    assertThat(boxes(1008, 300).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))
+        .isBetween(519L, 1007L);
   }
 
   @Test
@@ -107,10 +123,7 @@ class DetectorRecipesTest {
     TrainingData photos = ExampleData.pictures(500, 64, 3);
     Hyperparameters settings = photos.defaults(ModelType.MLP).with(RESOLUTION, 448L);
 
-    assertThatThrownBy(
-            () ->
-                DatasetCompatibility.check(
-                    TaskRequest.DEFAULTS.toSpec(ModelType.MLP, settings), photos))
+    assertThatThrownBy(() -> check(photos, settings))
         .hasMessageContaining("resolution works only for object detection");
   }
 }

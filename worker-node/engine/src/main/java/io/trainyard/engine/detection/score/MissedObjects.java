@@ -8,6 +8,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Interval;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.detection.DetectorMemory;
 import io.trainyard.engine.detection.score.DetectorScores.Recall;
 import java.util.Collections;
 import java.util.Comparator;
@@ -68,7 +69,13 @@ public record MissedObjects(DetectorScores scores, int rows, int columns, int st
     }
     int side = Math.max(rows, columns);
     if (storedSide >= MIN_ZOOM * side) {
-      Remedy finer = Remedy.cloneWith(Map.of(HyperparameterCatalog.RESOLUTION.key(), storedSide));
+      Remedy finer =
+          Remedy.cloneWith(
+              Map.of(
+                  HyperparameterCatalog.RESOLUTION.key(),
+                  storedSide,
+                  HyperparameterCatalog.BATCH_SIZE.key(),
+                  DetectorMemory.SMALL_BATCH));
       return Optional.of(
           FindingCode.RESOLUTION_TOO_LOW.with(
               finer, side, percent(small), (int) small.objects(), storedSide));

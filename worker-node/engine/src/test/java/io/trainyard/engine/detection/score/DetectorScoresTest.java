@@ -100,7 +100,8 @@ class DetectorScoresTest {
         .contains("0 % of the 20 objects", "but 100 % of the larger", "--resize 420x588");
     Finding scaledDown = new MissedObjects(scores(), 280, 392, 840).tooSmall().orElseThrow();
     assertThat(scaledDown.text()).contains("At the resolution 392");
-    assertThat(scaledDown.remedy().command("r")).contains("trainyard clone r --set resolution=840");
+    assertThat(scaledDown.remedy().command("r"))
+        .contains("trainyard clone r --set batchSize=4 --set resolution=840");
     assertThat(new MissedObjects(scores(), 896, 896, 896).tooSmall().orElseThrow().text())
         .contains("tiles");
   }

@@ -54,8 +54,7 @@ public final class DatasetLoader implements AutoCloseable {
   private final BlobCache cache;
   private final DatasetMemoryLimits limits;
   private final TemporaryFolder files;
-  private final ExecutorService fetchers =
-      Executors.newFixedThreadPool(FETCH_THREADS, task -> NamedThreads.daemon("chunk-fetch", task));
+  private final ExecutorService fetchers;
 
   /**
    * @param folder for the temporary files of streamed datasets
@@ -66,6 +65,22 @@ public final class DatasetLoader implements AutoCloseable {
     this.cache = cache;
     this.limits = limits;
     this.files = new TemporaryFolder(folder, DISK_RESERVE_BYTES);
+    this.fetchers =
+        Executors.newFixedThreadPool(
+            FETCH_THREADS, task -> NamedThreads.daemon("chunk-fetch", task));
+  }
+
+  private DatasetLoader(DatasetLoader shared, DatasetMemoryLimits limits) {
+    this.catalog = shared.catalog;
+    this.cache = shared.cache;
+    this.limits = limits;
+    this.files = shared.files;
+    this.fetchers = shared.fetchers;
+  }
+
+  /** Returns a view that leaves room for a network of this size. Close only the original. */
+  public DatasetLoader beside(long networkBytes) {
+    return new DatasetLoader(this, limits.beside(networkBytes));
   }
 
   /**

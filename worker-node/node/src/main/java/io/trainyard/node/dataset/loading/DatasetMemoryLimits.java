@@ -11,6 +11,11 @@ import io.trainyard.data.item.ChunkSize;
 public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
   private static final long GIB = 1L << 30;
 
+  /** The held bytes leave so much of the heap to a network. */
+  private static final long NETWORK_BYTES = 90_000_000;
+
+  private static final long MIN_HELD_BYTES = 7L * ChunkSize.MAX_BYTES;
+
   public DatasetMemoryLimits {
     if (heldBytes < 0 || windowChunks < 1) {
       throw new IllegalArgumentException("invalid limits: " + heldBytes + ", " + windowChunks);
@@ -20,6 +25,12 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
   /** Returns the default for the bytes to hold: two fifths of the heap, at most 1 GiB. */
   public static long defaultHeldBytes(long heapBytes) {
     return Math.min(GIB, heapBytes / 5 * 2);
+  }
+
+  /** Returns the limits that leave room for a network of this size. */
+  DatasetMemoryLimits beside(long networkBytes) {
+    long rest = Math.max(MIN_HELD_BYTES, heldBytes + NETWORK_BYTES - networkBytes);
+    return new DatasetMemoryLimits(Math.min(heldBytes, rest), windowChunks);
   }
 
   boolean fits(long chunks) {

@@ -30,7 +30,10 @@ record AttemptDataLoader(
 
   LoadedDataset load(ModelProvenance submitted) {
     reporter.enterPhase(RunProgress.Phase.LOADING);
-    return submitted.embedding().map(this::loadEncoded).orElseGet(this::loadItems);
+    return submitted
+        .embedding()
+        .map(step -> loadEncoded(submitted, step))
+        .orElseGet(this::loadItems);
   }
 
   private LoadedDataset loadItems() {
@@ -51,7 +54,7 @@ record AttemptDataLoader(
         : "loaded " + items + " items";
   }
 
-  private LoadedDataset loadEncoded(Embedding embedding) {
+  private LoadedDataset loadEncoded(ModelProvenance submitted, Embedding embedding) {
     DatasetManifest manifest =
         control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId()));
     EncodedDataset encoded =
@@ -61,7 +64,9 @@ record AttemptDataLoader(
       encodeMissing(encoded, manifest.items());
     }
     LoadedDataset dataset =
-        resources.data().load(manifest, encoded::chunks, (chunks, total) -> chunkLoaded());
+        new RunDatasets(resources)
+            .loaderFor(submitted)
+            .load(manifest, encoded::chunks, (chunks, total) -> chunkLoaded());
     if (dataset.streamed()) {
       reporter.info("streams the embeddings: they do not fit into this worker's memory limit");
     }

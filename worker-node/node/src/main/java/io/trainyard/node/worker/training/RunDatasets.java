@@ -8,6 +8,7 @@ import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.parts.PartStore;
+import io.trainyard.engine.detection.DetectorMemory;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -15,6 +16,7 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
+import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.FetchedChunks;
 import io.trainyard.node.dataset.loading.LoadProgressListener;
 import io.trainyard.node.dataset.loading.LoadedDataset;
@@ -76,6 +78,14 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
         resources.blobs().embeddings().rows(),
         resources.data().temporaryFiles(),
         manifest.items() * itemBytes);
+  }
+
+  /** Returns a loader that holds fewer items if the run is a large detector. */
+  DatasetLoader loaderFor(ModelProvenance run) {
+    int batchSize = run.hyperparameters().batchSize();
+    return run.label().kind().hasBoxes()
+        ? resources.data().beside(DetectorMemory.bytes(run.layout().description(), batchSize))
+        : resources.data();
   }
 
   JobBoard board(String runId, int attempt) {
@@ -165,8 +175,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     }
     LoadProgressListener progress = (chunks, total) -> keepAlive.run();
     SplitData training =
-        resources
-            .data()
+        loaderFor(submitted)
             .loadTraining(
                 manifest, chunks(manifest, submitted.embedding()), shuffleWindow, progress)
             .orElseThrow(
@@ -184,7 +193,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     long items = manifest.training().items();
     if (!submitted.hyperparameters().fineTunes()) {
       FetchedChunks parts =
-          resources.data().openParts(chunks(manifest, submitted.embedding()), partSize);
+          loaderFor(submitted).openParts(chunks(manifest, submitted.embedding()), partSize);
       return new PartDataset(submitted.layout(), items, parts, parts::close);
     }
     FineTuningData data = forFineTuning(submitted, manifest, keepAlive(stopped));

@@ -24,4 +24,12 @@ class DatasetMemoryLimitsTest {
   void theWindowIsAsChosenIfEveryDatasetIsStreamed() {
     assertThat(new DatasetMemoryLimits(0, 32).streamedWindow()).isEqualTo(32);
   }
+
+  @ParameterizedTest
+  @CsvSource({"250, 0, 250", "250, 90, 250", "250, 200, 140", "250, 400, 35", "0, 400, 0"})
+  void aLargeNetworkTakesItsRoomFromTheDataset(long held, long network, long rest) {
+    DatasetMemoryLimits limits = new DatasetMemoryLimits(held * 1_000_000, 32);
+
+    assertThat(limits.beside(network * 1_000_000).heldBytes()).isEqualTo(rest * 1_000_000);
+  }
 }
