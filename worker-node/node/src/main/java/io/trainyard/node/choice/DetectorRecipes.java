@@ -62,11 +62,15 @@ record DetectorRecipes(TrainingData data) {
         .orElseGet(() -> at(WITHOUT_TILES));
   }
 
-  /** Returns the default for the resolution that a user has given, if there is one. */
+  /** Returns the default with the given resolution and head, and with a batch that fits them. */
   Hyperparameters standard(GivenSettings given) {
-    return given.values().get(RESOLUTION.key()) instanceof Number side
-        ? at(RESOLUTION.fromJson(side).intValue())
-        : standard();
+    Hyperparameters usual =
+        given.values().get(RESOLUTION.key()) instanceof Number side
+            ? at(RESOLUTION.fromJson(side).intValue())
+            : standard();
+    return given.values().get(UNITS.key()) instanceof List<?> units
+        ? withFittingBatch(usual.with(UNITS, UNITS.fromJson(units)))
+        : usual;
   }
 
   /** Says that a recipe has tiles, and how to do without them. */

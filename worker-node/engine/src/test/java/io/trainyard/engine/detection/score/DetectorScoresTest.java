@@ -103,7 +103,7 @@ class DetectorScoresTest {
     assertThat(scaledDown.remedy().command("r"))
         .contains("trainyard clone r --set batchSize=4 --set resolution=840");
     assertThat(new MissedObjects(scores(), 896, 896, 896).tooSmall().orElseThrow().text())
-        .contains("tiles");
+        .contains("Cut the pictures");
   }
 
   @Test
