@@ -101,9 +101,11 @@ class Model:
             self._rest, self._route, items, strict, totals, day_first, threshold
         )
 
-    def save_coco(self, folder: str | Path, file: str | Path, threshold: float = 0) -> None:
+    def save_coco(
+        self, folder: str | Path, file: str | Path, threshold: float | None = None
+    ) -> None:
         """Saves a detector's boxes for a folder of pictures, to correct in a labelling tool."""
-        query = {"coco": True, "threshold": threshold} if threshold else {"coco": True}
+        query = {"coco": True} if threshold is None else {"coco": True, "threshold": threshold}
         coco = detections.as_coco(self._rest, self._route, query, Path(folder).expanduser())
         Path(file).expanduser().write_bytes(coco)
 

@@ -161,8 +161,7 @@ public enum ReasonCode {
   TRAINING_MINUTES,
   /** More time would give a better model (the minutes of the time "best"). */
   MORE_TIME,
-  /** A run cannot keep its time budget (the minutes that it needs). */
-  TIME_TOO_SHORT,
+
   SEARCH_WITHOUT_TIME,
   SHARED_MINUTES,
   SHARED_EPOCHS,

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public record CloneDefaults(
     RunSettings defaults, RunSpec parent, @Nullable List<String> recorded, CloneRequest changes) {
 
+  /** These settings change the time of an epoch severalfold. */
+  private static final List<String> OF_COST = List.of("layers", "units", "filters", "resolution");
+
   /** The hyperparameters of the clone, the keys of the given ones, and what to tell the user. */
   public record Choice(
       Hyperparameters settings, @Nullable List<String> given, List<CodedReason> notes) {
@@ -63,9 +66,7 @@ public record CloneDefaults(
     boolean otherSteps =
         kept.model() != parent.model()
             || GivenKeys.differing(kept, parent).contains(OPTIMIZER.key())
-            || changes.additional().containsKey(TIME.key())
-            || (TimeText.secondsOf(kept.hyperparameters()) > 0
-                && after.get().filter(data -> !TimeBudget.appliesTo(kept, data)).isPresent());
+            || needsAnotherPlan(kept, after);
     Optional<TrainingData> data = otherData || otherSteps ? after.get() : Optional.empty();
     List<String> given = recorded == null ? null : givenFor(kept, recorded, data);
     RunSpec clone = kept;
@@ -88,6 +89,15 @@ public record CloneDefaults(
       notes.add(SettingNote.AVERAGING_BEGINS.reason());
     }
     return new Choice(clone.hyperparameters(), given, notes);
+  }
+
+  /** Returns whether the network and the epochs must be fitted to the clone's time. */
+  private boolean needsAnotherPlan(RunSpec kept, Supplier<Optional<TrainingData>> after) {
+    List<String> changed = GivenKeys.differing(kept, parent);
+    return changes.additional().containsKey(TIME.key())
+        || (TimeText.secondsOf(kept.hyperparameters()) > 0
+            && (changed.stream().anyMatch(OF_COST::contains)
+                || after.get().filter(data -> !TimeBudget.appliesTo(kept, data)).isPresent()));
   }
 
   /**

@@ -2,15 +2,16 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.data.item.ItemShape;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The widths of the default CNN for small pictures, from the quickest to the most accurate. */
 enum ConvnetSize {
-  SMALL(LayerPreset.CONVNET_SMALL.text(), 0),
-  LARGE(LayerPreset.CONVNET_LARGE.text(), 0.5),
-  WIDE(LayerPreset.convnet(48, 128, 256), 1),
-  WIDER(LayerPreset.convnet(64, 192, 256), 1.4),
-  WIDEST(LayerPreset.convnet(96, 256, 384), 2.5);
+  SMALL(LayerPreset.CONVNET_SMALL.text()),
+  LARGE(LayerPreset.CONVNET_LARGE.text()),
+  WIDE(LayerPreset.convnet(48, 128, 256)),
+  WIDER(LayerPreset.convnet(64, 192, 256)),
+  WIDEST(LayerPreset.convnet(96, 256, 384));
 
   /** The stages take pictures up to this side; larger ones are halved first. */
   static final int MAX_SIDE = 40;
@@ -18,12 +19,13 @@ enum ConvnetSize {
   private static final int ITEMS_FOR_LARGE = 10_000;
   private static final String THIN_STAGE = "conv 16, maxpool 2, batchnorm, relu, ";
 
-  private final String text;
-  private final double minLength;
+  /** In units of the usual epochs: for the usual size, for the next wider one, and so on. */
+  private static final List<Double> MIN_LENGTHS = List.of(0.5, 1.0, 1.4, 2.5, 4.0);
 
-  ConvnetSize(String text, double minLength) {
+  private final String text;
+
+  ConvnetSize(String text) {
     this.text = text;
-    this.minLength = minLength;
   }
 
   static ConvnetSize usualFor(long items) {
@@ -31,8 +33,9 @@ enum ConvnetSize {
   }
 
   /** With fewer epochs, the next smaller network gives a better model in the same time. */
-  double minEpochs(int usualEpochs) {
-    return minLength * usualEpochs;
+  double minEpochs(long items, int usualEpochs) {
+    int wider = ordinal() - usualFor(items).ordinal();
+    return wider < 0 ? 0 : MIN_LENGTHS.get(wider) * usualEpochs;
   }
 
   /** Takes the side of a square of the same area, so that a narrow picture keeps enough rows. */

@@ -119,6 +119,7 @@ public final class DatasetCompatibility {
         pictures ? ReasonCode.SETTING_NOT_WITH_ENCODER : ReasonCode.SETTING_NEEDS_PICTURES;
     HyperparameterCatalog.additional().stream()
         .filter(known -> known.group() == HyperparameterDefinition.Group.AUGMENTATION)
+        .filter(known -> known != HyperparameterCatalog.MIRROR_AVERAGING)
         .filter(known -> isChosen(spec, known))
         .findFirst()
         .ifPresent(

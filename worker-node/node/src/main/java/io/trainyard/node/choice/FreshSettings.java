@@ -14,6 +14,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.SEED;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
@@ -63,11 +64,14 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
     return defaults.complete(run.model(), request, GivenSettings.of(request), data);
   }
 
-  /** Also adds epochs for the free computers. The choice of the result says only that. */
+  /** Also adds epochs for the free computers. The choice of the result has that, and its notes. */
   RunSpec asSubmitted(RunSpec run, List<String> given) {
     Map<String, Object> values = GivenKeys.valuesOf(run);
     values.keySet().retainAll(given);
-    RunSpec fresh = run.withHyperparameters(complete(run, given).hyperparameters());
+    RunSpec chosen = complete(run, given);
+    RunSpec fresh =
+        SettingNote.replaceIn(
+            run.withHyperparameters(chosen.hyperparameters()), SettingNote.in(chosen));
     return defaults.withSharedEpochs(fresh, new GivenSettings(values, false), data);
   }
 

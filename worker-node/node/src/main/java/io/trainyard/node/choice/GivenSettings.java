@@ -143,6 +143,7 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     Optional<?> usual = known.defaultOf(ModelType.MLP);
     return usual.isEmpty()
         || (known.group() == HyperparameterDefinition.Group.AUGMENTATION
+            && known != HyperparameterCatalog.MIRROR_AVERAGING
             && !usual.get().equals(values.get(known.key())));
   }
 

@@ -49,9 +49,9 @@ public record IdleSettings(RunSpec run, Collection<String> given, TrainingData d
     }
     int epochs = run.hyperparameters().epochs();
     CodedReason timed = SettingNote.TIMED.reason(value(TIME), epochs);
-    return epochs < TimeBudget.maxEpochs(run, data)
-        ? Stream.of(timed)
-        : Stream.of(timed, SettingNote.TIME_TO_SPARE.reason(epochs));
+    return TimeBudget.hasTimeToSpare(run, data)
+        ? Stream.of(timed, SettingNote.TIME_TO_SPARE.reason(epochs))
+        : Stream.of(timed);
   }
 
   private boolean isTimed() {

@@ -52,7 +52,13 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
     }
 
     Hyperparameters timed =
-        new TimeBudget(data, time).fit(standard, request(given, TimeText.QUICK)).hyperparameters();
+        new TimeBudget(data, time)
+            .fit(standard, request(given, TimeText.QUICK))
+            .map(RunSpec::hyperparameters)
+            .orElse(null);
+    if (timed == null) {
+      return chosen;
+    }
     // Released clients submit its epochs and layers.
     QuickRun quick =
         new QuickRun(timed.without(HyperparameterCatalog.TIME), TimeText.secondsOf(timed));

@@ -21,8 +21,7 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
     }
     TrainingTime time = TrainingTime.on(data, cluster).forRun(spec);
     long budget = TimeText.secondsOf(spec.hyperparameters());
-    boolean usesUp =
-        budget > 0 && spec.hyperparameters().epochs() < TimeBudget.maxEpochs(spec, data);
+    boolean usesUp = budget > 0 && !TimeBudget.hasTimeToSpare(spec, data);
     return describe(
         spec, usesUp ? budget : time.seconds(spec.model(), spec.hyperparameters()), null);
   }

@@ -64,8 +64,13 @@ public record RunSettings(ClusterResources cluster) {
       TaskRequest request,
       GivenSettings given,
       @Nullable TrainingData data) {
-    if (given.hasTimeBudget() && data != null) {
-      return withTimeBudget(model, request, given, data);
+    if (given.hasTimeBudget() && given.ofTrials()) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_HYPERPARAMETER,
+          HyperparameterCatalog.TIME.key(),
+          CodedReason.of(ReasonCode.SEARCH_WITHOUT_TIME));
+    } else if (given.hasTimeBudget() && data != null) {
+      return withTimeBudget(model, request, data);
     }
     Object trees = request.additional().get(HyperparameterCatalog.TREES.key());
     if (trees != null && data != null && data.hasPicturesOfTable()) {
@@ -102,13 +107,7 @@ public record RunSettings(ClusterResources cluster) {
 
   /** A run that cannot follow the clock gets no time, and {@link IdleSettings} says so. */
   private RunSpec withTimeBudget(
-      @Nullable ModelType model, TaskRequest request, GivenSettings given, TrainingData data) {
-    if (given.ofTrials()) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_HYPERPARAMETER,
-          HyperparameterCatalog.TIME.key(),
-          CodedReason.of(ReasonCode.SEARCH_WITHOUT_TIME));
-    }
+      @Nullable ModelType model, TaskRequest request, TrainingData data) {
     TaskRequest untimed = request.without(HyperparameterCatalog.TIME);
     RunSpec asGiven = complete(model, untimed, GivenSettings.of(untimed), data);
     if (!TimeBudget.appliesTo(asGiven, data)) {
@@ -117,12 +116,9 @@ public record RunSettings(ClusterResources cluster) {
     TaskRequest open = untimed.withEpochs(null);
     RunSpec standard = complete(model, open, GivenSettings.of(open), data);
     DatasetCompatibility.check(standard, data);
-    TaskRequest rest =
-        standard.model() == ModelType.MLP
-            ? request
-            : request.without(HyperparameterCatalog.ENCODER);
     return new TimeBudget(data, TrainingTime.on(data, cluster).forRun(standard))
-        .fit(standard, rest.withEpochs(null));
+        .fit(standard, request.withEpochs(null))
+        .orElse(asGiven);
   }
 
   /** Fits a checked run to the free computers, and adds its time and a quick run to its choice. */

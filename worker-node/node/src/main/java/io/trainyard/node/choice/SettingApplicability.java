@@ -70,6 +70,8 @@ record SettingApplicability(TrainingData data, ModelType model, Hyperparameters 
       return defaults.fineTunes() || data.layout(model, defaults).classifiesPictures();
     } else if (setting == HyperparameterCatalog.RECIPE) {
       return !data.kind().columns().isEmpty() && data.embedding(model, defaults).isEmpty();
+    } else if (setting == HyperparameterCatalog.MIRROR_AVERAGING) {
+      return accepts(HyperparameterCatalog.MIRROR, "true");
     } else if (setting == HyperparameterCatalog.TIME) {
       return TimeBudget.appliesTo(TaskRequest.DEFAULTS.toSpec(model, defaults), data);
     } else if (setting == HyperparameterCatalog.ENCODER) {

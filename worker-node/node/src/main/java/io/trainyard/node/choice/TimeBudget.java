@@ -2,8 +2,9 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -12,6 +13,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.choice.TimedRecipes.Recipe;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -45,16 +47,21 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
         Hyperparameters.MAX_EPOCHS, Math.max(LOWEST_MAX_EPOCHS, MAX_EPOCHS_FACTOR * usual));
   }
 
+  /** Returns whether a run with a time will probably reach its most epochs before that. */
+  static boolean hasTimeToSpare(RunSpec run, TrainingData data) {
+    return run.hyperparameters().epochs() >= maxEpochs(run, data);
+  }
+
   /**
-   * Returns the run with the time of the request.
+   * Returns the run with the time of the request; empty if "quick" would be no quicker.
    *
    * @param standard the checked run that the request gives without its time and its epochs
    */
-  RunSpec fit(RunSpec standard, TaskRequest request) {
+  Optional<RunSpec> fit(RunSpec standard, TaskRequest request) {
     String wanted = TimeText.in(request.additional());
     long seconds = seconds(standard, request);
     if (wanted.equals(TimeText.QUICK) && seconds >= seconds(standard)) {
-      return standard;
+      return Optional.empty();
     }
     List<Recipe> recipes = new TimedRecipes(data, standard, request).all();
     RunSpec chosen = longest(standard, recipes.get(0), seconds);
@@ -66,7 +73,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
         chosen = larger;
       }
     }
-    return timed(withItsTiles(chosen), seconds);
+    return Optional.of(timed(explained(chosen, standard, request), seconds));
   }
 
   /** Returns the seconds of the request's time, or those that "quick" or "best" mean for it. */
@@ -124,7 +131,19 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
     }
   }
 
-  /** The choice of a detector describes the encoding of the standard run. */
+  /** The choice was made for the standard run. */
+  private RunSpec explained(RunSpec run, RunSpec standard, TaskRequest request) {
+    ConvnetDefaults before =
+        new ConvnetDefaults(data, GivenSettings.of(request.without(HyperparameterCatalog.TIME)));
+    boolean otherRecipe =
+        !before.applyTo(standard.model())
+            && LayerSettings.hasOwnLayers(run.hyperparameters().additional());
+    return otherRecipe
+        ? RunSettings.explained(run, new ConvnetDefaults(data, GivenSettings.of(request))::explain)
+        : withItsTiles(run);
+  }
+
+  /** Replaces what the choice of a detector says about its encoding. */
   private RunSpec withItsTiles(RunSpec run) {
     ModelChoice choice = run.choice();
     if (choice == null || data.kind().requiredEncoder().isEmpty()) {
@@ -141,9 +160,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
     String text = TimeText.ofSeconds((double) seconds).orElseThrow();
     RunSpec timed =
         run.withHyperparameters(run.hyperparameters().with(HyperparameterCatalog.TIME, text));
-    CodedReason warning = CodedReason.of(ReasonCode.TIME_TOO_SHORT, LongRunNotice.minutes(needed));
-    return needed <= Math.max(seconds, 60)
-        ? timed
-        : RunSettings.explained(timed, chosen -> chosen.because(warning));
+    CodedReason warning = SettingNote.TIME_TOO_SHORT.reason(LongRunNotice.minutes(needed));
+    return needed <= Math.max(seconds, 60) ? timed : SettingNote.replaceIn(timed, List.of(warning));
   }
 }

@@ -49,7 +49,8 @@ record TimedRecipes(TrainingData data, RunSpec standard, TaskRequest request) {
       GivenSettings sized = given.with(Map.of(LAYERS.key(), size.layers(data.shape())));
       recipes.add(
           new Recipe(
-              Math.max(2, size.minEpochs(convnet.epochs())), epochs -> convnet(sized, epochs)));
+              Math.max(2, size.minEpochs(data.view().trainingItems(), convnet.epochs())),
+              epochs -> convnet(sized, epochs)));
     }
     return recipes;
   }
@@ -70,7 +71,11 @@ record TimedRecipes(TrainingData data, RunSpec standard, TaskRequest request) {
     Hyperparameters defaults =
         data.defaults(standard.model(), given.with(Map.of(EPOCHS.key(), epochs)));
     String layers = given.textOr(LAYERS, LayerText.AUTO);
+    // A request without a model type may have settings of another one, such as the encoder "none".
+    Map<String, Object> applicable =
+        new Hyperparameters(1, 1, 1, 0, request.additional()).additionalFor(standard.model());
     return request
+        .withAdditional(applicable)
         .without(TIME)
         .withEpochs(epochs)
         .toSpec(standard.model(), defaults.with(LAYERS, layers))

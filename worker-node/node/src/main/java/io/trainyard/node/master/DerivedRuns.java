@@ -111,6 +111,10 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
                 () -> dataOf(datasetOf(parent, changes)));
     TaskRequest request = changes.over(requestOf(parent, model, choice.settings()));
     RunSpec spec = choice.withItsTime(request.toSpec(model)).derivedFrom(parent.spec());
+    if (changes.additional().containsKey(HyperparameterCatalog.TIME.key())) {
+      // The parent's choice speaks of its own time.
+      spec = spec.withChoice(null);
+    }
     Lineage origin = new Lineage(parent.id(), Kind.CLONE);
     return new NewRun(
         spec, spec.dataset(), origin, null, request.priority(), choice.given(), choice.notes());

@@ -4,6 +4,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.CloneRequest;
@@ -287,7 +288,8 @@ public final class SubmissionService {
             .map(data -> settings.fitToFreeComputers(spec, GivenSettings.of(request), data))
             .orElse(spec);
     List<String> given = GivenKeys.of(model != null, request);
-    return new NewRun(timed, spec.dataset(), null, null, request.priority(), given, List.of())
+    return new NewRun(
+            timed, spec.dataset(), null, null, request.priority(), given, SettingNote.in(timed))
         .on(known);
   }
 

@@ -15,9 +15,12 @@ import io.trainyard.contract.run.TaskRequest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimeBudgetTest {
   private static final TrainingData LIKE_CIFAR = ExampleData.pictures(60_000, 32, 3);
@@ -93,6 +96,8 @@ class TimeBudgetTest {
   void greyPicturesGetTheConvnetIfThereIsTimeForIt() {
     TrainingData digits = ExampleData.drawings(70_000);
 
+    assertThat(Objects.requireNonNull(run(null, "10m", digits).choice()).reason())
+        .contains("--mirror true");
     assertThat(run(null, "30s", digits).hyperparameters().additional()).doesNotContainKey("layers");
     assertThat(run(null, "10m", digits).hyperparameters().additional())
         .containsEntry("optimizer", "muon");
@@ -139,11 +144,42 @@ class TimeBudgetTest {
   }
 
   @Test
+  void settingsOfTheChoiceDoNotReachTheChosenNetwork() {
+    TrainingData photos = ExampleData.pictures(20_000, 64, 3);
+    Map<String, Object> scratch = Map.of("encoder", "none");
+
+    assertThat(run(null, TaskRequest.DEFAULTS.withAdditional(scratch), photos).model())
+        .isEqualTo(CNN);
+    assertThat(
+            run(null, TaskRequest.DEFAULTS.withAdditional(scratch).withTime("1h"), photos).model())
+        .isEqualTo(CNN);
+    assertThat(
+            run(
+                    null,
+                    TaskRequest.DEFAULTS.withAdditional(Map.of("mirrorAveraging", false)),
+                    ExampleData.pictures(300, 224, 3))
+                .hyperparameters()
+                .additional())
+        .containsKey("encoder");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1000, 5000, 20_000, 60_000})
+  void theTimeOfTheStandardRunGivesItsNetwork(int pictures) {
+    TrainingData data = ExampleData.pictures(pictures, 32, 3);
+    RunSpec standard = run(CNN, "standard", data);
+    long seconds = TrainingTime.on(data, cluster).seconds(CNN, standard.hyperparameters());
+
+    assertThat(parameters(run(CNN, seconds + "s", data), data))
+        .isEqualTo(parameters(standard, data));
+  }
+
+  @Test
   void aSearchRefusesATime() {
     TaskRequest common = TaskRequest.DEFAULTS;
     GivenSettings varied = GivenSettings.ofTrials(common, Map.of("time", "1m,2m"));
 
-    assertThatThrownBy(() -> cluster.settings().complete(CNN, common, varied, LIKE_CIFAR))
+    assertThatThrownBy(() -> cluster.settings().complete(CNN, common, varied, null))
         .hasMessageContaining("minutes of the whole search");
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * What a user should know about the settings of a run. It is a reason of its {@link ModelChoice}.
@@ -34,6 +35,8 @@ public enum SettingNote {
   TIMED,
   /** The run will probably end before its time (the most epochs that it trains). */
   TIME_TO_SPARE,
+  /** The run cannot keep its time (the minutes that it needs). */
+  TIME_TOO_SHORT,
   /** This and the following ones name a setting that has no effect. */
   IDLE_DROPOUT,
   IDLE_GRADIENT,
@@ -64,12 +67,19 @@ public enum SettingNote {
     return reason.code().startsWith(PREFIX);
   }
 
+  public static List<CodedReason> in(RunSpec run) {
+    return Stream.ofNullable(run.choice())
+        .flatMap(choice -> choice.codedReasons().stream())
+        .filter(SettingNote::isNote)
+        .toList();
+  }
+
   /** Returns the run with these reasons in place of the notes that it has from its parent. */
   public static RunSpec replaceIn(RunSpec run, List<CodedReason> notes) {
     ModelChoice old = Objects.requireNonNullElse(run.choice(), ModelChoice.of(List.of()));
     List<CodedReason> reasons = new ArrayList<>(old.codedReasons());
     String english = old.reason();
-    for (CodedReason stale : old.codedReasons().stream().filter(SettingNote::isNote).toList()) {
+    for (CodedReason stale : in(run)) {
       reasons.remove(stale);
       english = english.replace(" " + text(stale, Sentences.PLAIN).orElse(" "), "");
     }

@@ -19,13 +19,14 @@ public final class BudgetClock {
   /** Until a validation has been measured, predicting counts as this fraction of training. */
   private static final double PREDICTION_COST = 0.4;
 
-  private static final double MAX_RESERVE_FRACTION = 0.5;
-
   private final TrainingBudget budget;
   private final Size size;
   private final LongSupplier ticker;
   private final double secondsBefore;
   private final long startNanos;
+
+  /** The training gets at least half of what the preparation has left. */
+  private final double maxReserve;
 
   private double fraction;
   private long position;
@@ -58,6 +59,7 @@ public final class BudgetClock {
     BudgetProgress start = from == null ? budget.start() : from;
     this.budget = budget;
     this.size = size;
+    this.maxReserve = (budget.seconds() - budget.start().seconds()) / 2;
     this.ticker = ticker;
     this.secondsBefore = start.seconds();
     this.startNanos = ticker.getAsLong();
@@ -120,8 +122,7 @@ public final class BudgetClock {
             ? validationSeconds / size.validation()
             : PREDICTION_COST * perIteration;
     double reserve = FINAL_PASSES * perPrediction * (size.validation() + size.test());
-    double left =
-        budget.seconds() - seconds() - Math.min(reserve, MAX_RESERVE_FRACTION * budget.seconds());
+    double left = budget.seconds() - seconds() - Math.min(reserve, maxReserve);
     // The rest of this epoch needs no further validation, but each later epoch does.
     long rest = Math.floorMod(-position, size.training());
     double later = left - rest * perIteration - validationSeconds;

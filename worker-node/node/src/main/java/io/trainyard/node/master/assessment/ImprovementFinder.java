@@ -1,9 +1,10 @@
 package io.trainyard.node.master.assessment;
 
 import io.trainyard.contract.dataset.StoredVersion;
+import io.trainyard.contract.internal.text.TimeText;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.ScoreMetric;
@@ -21,6 +22,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -113,7 +115,7 @@ public record ImprovementFinder(
     }
     VersionChain now = chain.get(0);
     VersionChain old = chain.get(chain.size() - 1);
-    List<String> caveats = caveats(earlier.spec(), later.spec(), chain, classes(chain));
+    List<String> caveats = caveats(earlier, later, chain, classes(chain));
     if (after.get().metric() == ScoreMetric.MAP50) {
       IntUnaryOperator positions = position -> old.positionIn(now, position);
       return new DetectorComparison(
@@ -171,7 +173,7 @@ public record ImprovementFinder(
   }
 
   private static List<String> caveats(
-      RunSpec earlier, RunSpec later, List<VersionChain> chain, IntUnaryOperator classes) {
+      Run earlier, Run later, List<VersionChain> chain, IntUnaryOperator classes) {
     VersionChain now = chain.get(0);
     VersionChain old = chain.get(chain.size() - 1);
     int[] kept =
@@ -187,14 +189,26 @@ public record ImprovementFinder(
     if (now.manifest().classes() > Math.max(1, different)) {
       caveats.add(Improvement.CLASSES_ADDED);
     }
-    if (earlier.model() != later.model()
-        || !earlier.hyperparameters().equals(later.hyperparameters())) {
+    if (!trainedAlike(earlier, later)) {
       caveats.add(Improvement.OTHER_SETTINGS);
     }
     if (old.manifest().groups() != null && now.items().nextId() > old.items().nextId()) {
       caveats.add(Improvement.GROUPS_UNKNOWN);
     }
     return caveats;
+  }
+
+  /** The same time can give far more epochs, for example if the pictures are encoded already. */
+  private static boolean trainedAlike(Run earlier, Run later) {
+    Hyperparameters settings = earlier.spec().hyperparameters();
+    IntSummaryStatistics epochs =
+        Stream.of(earlier, later)
+            .flatMap(run -> Stream.ofNullable(run.result()))
+            .mapToInt(RunResult::epochs)
+            .summaryStatistics();
+    return earlier.spec().model() == later.spec().model()
+        && settings.equals(later.spec().hyperparameters())
+        && (TimeText.secondsOf(settings) == 0 || 2L * epochs.getMax() <= 3L * epochs.getMin());
   }
 
   Optional<StoredPredictions> answersOf(Run run) throws IOException {
