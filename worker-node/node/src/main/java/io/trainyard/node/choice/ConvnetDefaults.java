@@ -50,6 +50,7 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
 
   private static final double LABEL_SMOOTHING = 0.1;
   private static final double SHIFT = 0.0625;
+  private static final int LONG_RUN_FACTOR = 2;
 
   /**
    * Units, filters and the layers {@code auto} ask for the classic CNN with its own defaults. Grey
@@ -83,7 +84,7 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
             .with(HyperparameterCatalog.WEIGHT_DECAY, decoupled ? DECOUPLED_DECAY : COUPLED_DECAY)
             .with(HyperparameterCatalog.SCHEDULE, "linear")
             .with(HyperparameterCatalog.WARMUP_EPOCHS, warmupEpochs())
-            .with(HyperparameterCatalog.SHIFT, SHIFT);
+            .with(HyperparameterCatalog.SHIFT, shift());
     if (!LabelType.of(data.view()).kind().isOneClass()) {
       // Without classes, nothing shows whether a mirror image has the same label.
       return recipe;
@@ -111,6 +112,11 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
   int epochs() {
     long epochs = Math.round(EPOCHS * Math.pow(ITEMS_FOR_EPOCHS / items(), EPOCHS_POWER));
     return (int) Math.max(MIN_EPOCHS, Math.min(MAX_EPOCHS, epochs));
+  }
+
+  /** A long run would overfit with the small shift, which suits a short one better. */
+  private double shift() {
+    return given.epochsOr(0) >= LONG_RUN_FACTOR * epochs() ? 2 * SHIFT : SHIFT;
   }
 
   private double warmupEpochs() {

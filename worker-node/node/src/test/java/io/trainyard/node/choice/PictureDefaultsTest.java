@@ -71,11 +71,13 @@ class PictureDefaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0.1", "20, 2", "5000, 10"})
-  void theWarmUpFollowsTheGivenEpochs(int epochs, double warmUp) {
+  @CsvSource({"1, 0.1, 0.0625", "20, 2, 0.125", "5000, 10, 0.125"})
+  void theWarmUpAndTheShiftFollowTheGivenEpochs(int epochs, double warmUp, double shift) {
     RunSpec run = run(CNN, TaskRequest.DEFAULTS.withEpochs(epochs), LIKE_CIFAR);
 
-    assertThat(run.hyperparameters().additional()).containsEntry("warmupEpochs", warmUp);
+    assertThat(run.hyperparameters().additional())
+        .containsEntry("warmupEpochs", warmUp)
+        .containsEntry("shift", shift);
   }
 
   @Test
