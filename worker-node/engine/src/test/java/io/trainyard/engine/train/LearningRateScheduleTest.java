@@ -86,7 +86,8 @@ class LearningRateScheduleTest {
       long all = epochs * perEpoch;
       long iteration = random.nextBoolean() ? all - 1 : random.nextLong(all);
 
-      double rate = new LearningRateSchedule(name, warmup, perEpoch).rate(0.5, iteration, epochs);
+      double rate =
+          new LearningRateSchedule(name, warmup, perEpoch).rate(0.5, (double) iteration, epochs);
 
       assertThat((float) rate)
           .as("%s, warm-up %s, %d of %d", name, warmup, iteration, all)

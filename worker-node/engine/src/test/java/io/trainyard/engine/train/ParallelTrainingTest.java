@@ -128,7 +128,8 @@ class ParallelTrainingTest {
     train(job, helping);
 
     assertThat(helping.rounds.stream().flatMap(times -> times.round().learningRates().stream()))
-        .isEqualTo(LongStream.range(0, 43).mapToObj(at -> alone.rate(0.003, at, 1)).toList());
+        .isEqualTo(
+            LongStream.range(0, 43).mapToObj(at -> alone.rate(0.003, (double) at, 1)).toList());
   }
 
   @Test

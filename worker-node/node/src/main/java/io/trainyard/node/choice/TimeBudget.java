@@ -84,13 +84,14 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
       return TimeText.seconds(wanted);
     } else if (data.kind().requiredEncoder().isPresent()) {
       List<Hyperparameters> recipes = new TimedRecipes(data, standard, request).detectors();
-      return rounded(time.seconds(standard.model(), recipes.get(quick ? 0 : recipes.size() - 1)));
+      return rounded(
+          (double) time.seconds(standard.model(), recipes.get(quick ? 0 : recipes.size() - 1)));
     }
     // Many computers shorten the epochs, but not what comes before and after them.
     long oneEpoch = time.seconds(standard.model(), standard.hyperparameters().withEpochs(1));
     return rounded(
         quick
-            ? Math.max(oneEpoch, QUICK_FACTOR * seconds(standard))
+            ? Math.max((double) oneEpoch, QUICK_FACTOR * seconds(standard))
             : BEST_FACTOR * seconds(standard));
   }
 
