@@ -55,7 +55,8 @@ class FixedWorkersTest {
       })
   void onlyMuonOnSeveralWorkersIsMarkedAndKeptFromOlderWorkers(String fields, boolean marked)
       throws IOException {
-    Run run = submit(fields);
+    // The default factor would need the newer format by itself.
+    Run run = submit(fields + ",'adamwFactor':1");
 
     assertThat(isMarked(run)).isEqualTo(marked);
     assertThat(run.formatOfSettings()).isEqualTo(marked ? 7 : 6);
