@@ -6,7 +6,7 @@ import io.trainyard.engine.network.NetworkDescription;
 /** Estimates the heap in which a detector trains. Its maps make it far larger than other heads. */
 public final class DetectorMemory {
   /** A worker's smallest heap has so much room for large arrays, beside a few chunks. */
-  public static final long MAX_BYTES = 280_000_000;
+  public static final long MAX_BYTES = 290_000_000;
 
   /** Batch norm needs so many pictures, and a larger batch of tiles seldom fits. */
   public static final int SMALL_BATCH = 4;

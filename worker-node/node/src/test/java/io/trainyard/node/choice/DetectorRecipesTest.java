@@ -57,7 +57,7 @@ class DetectorRecipesTest {
     GivenSettings wide = fine.with(Map.of(RESOLUTION.key(), 672, "units", List.of(256, 256)));
     assertThat(RunSettings.defaults(ModelType.MLP, wide, data).batchSize()).isEqualTo(4);
     assertThatThrownBy(() -> check(data, new Hyperparameters(1, 32, 0.01, 1, chosen.additional())))
-        .hasMessageContaining("a worker has 280 MB");
+        .hasMessageContaining("a worker has 290 MB");
   }
 
   @ParameterizedTest
