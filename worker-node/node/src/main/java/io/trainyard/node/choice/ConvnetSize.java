@@ -34,7 +34,8 @@ enum ConvnetSize {
 
   /** With fewer epochs, the next smaller network gives a better model in the same time. */
   double minEpochs(long items, int usualEpochs) {
-    int wider = ordinal() - usualFor(items).ordinal();
+    List<ConvnetSize> sizes = List.of(values());
+    int wider = sizes.indexOf(this) - sizes.indexOf(usualFor(items));
     return wider < 0 ? 0 : MIN_LENGTHS.get(wider) * usualEpochs;
   }
 
