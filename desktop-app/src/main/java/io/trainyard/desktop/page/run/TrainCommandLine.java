@@ -65,7 +65,11 @@ final class TrainCommandLine {
             || definition == HyperparameterCatalog.ANSWER)) {
       return true;
     }
-    if (definition.equals(HyperparameterCatalog.FOLDS)) {
+    if (definition == HyperparameterCatalog.RESOLUTION) {
+      return run.labelKind().hasBoxes();
+    } else if (definition == HyperparameterCatalog.ADAMW_FACTOR) {
+      return run.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, run.model()).equals("muon");
+    } else if (definition.equals(HyperparameterCatalog.FOLDS)) {
       // Recordings get a schedule and folds, also with a model type.
       return run.hyperparameters().additional().containsKey(HyperparameterCatalog.SCHEDULE.key());
     }

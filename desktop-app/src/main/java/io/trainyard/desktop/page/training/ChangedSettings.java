@@ -5,6 +5,8 @@ import static io.trainyard.contract.run.HyperparameterCatalog.FOLDS;
 import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.RECIPE;
+import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
+import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
 import static io.trainyard.contract.run.HyperparameterCatalog.TREES;
 
 import io.trainyard.contract.error.CodedReason;
@@ -27,7 +29,9 @@ record ChangedSettings(Set<String> keys, boolean any) {
   private static final List<HyperparameterDefinition<?>> METHOD =
       List.of(RECIPE, FINE_TUNE, LAYERS, TREES, FOLDS);
 
-  /** Leaves out the outdated sentences on the time and on mirroring; empty for another method. */
+  /**
+   * Leaves out the outdated sentences on the time, tiles and mirroring; empty for another method.
+   */
   Optional<ModelChoice> stillValid(ModelChoice choice) {
     if (METHOD.stream().anyMatch(setting -> keys.contains(setting.key()))) {
       return Optional.empty();
@@ -44,6 +48,12 @@ record ChangedSettings(Set<String> keys, boolean any) {
                 ReasonCode.MORE_TIME,
                 ReasonCode.SHARED_EPOCHS,
                 ReasonCode.SHARED_MINUTES))
+        || ((keys.contains(TIME.key()) || keys.contains(RESOLUTION.key()))
+            && isOneOf(
+                why,
+                ReasonCode.SEES_TILES,
+                ReasonCode.ENCODING_SECONDS,
+                ReasonCode.ENCODING_MINUTES))
         || (keys.contains(MIRROR.key())
             && isOneOf(why, ReasonCode.MIRRORS, ReasonCode.DOES_NOT_MIRROR));
   }

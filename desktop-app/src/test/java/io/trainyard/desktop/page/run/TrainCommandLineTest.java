@@ -54,6 +54,25 @@ class TrainCommandLineTest {
   }
 
   @Test
+  void statesTheFormerDefaultsOfMuonAndOfDetectors() {
+    RunView muon =
+        SampleRuns.run(
+            "a",
+            RunState.SUCCEEDED,
+            json -> json.withObject("/hyperparameters").put("optimizer", "muon"));
+    RunView detector =
+        SampleRuns.run(
+            "b", RunState.SUCCEEDED, json -> json.put("model", "MLP").put("predictsBoxes", true));
+
+    assertThat(TrainCommandLine.of(muon))
+        .contains("--adamw-factor 1")
+        .doesNotContain("--resolution");
+    assertThat(TrainCommandLine.of(detector))
+        .contains("--resolution 0")
+        .doesNotContain("--adamw-factor");
+  }
+
+  @Test
   void containsTheOptionsThatDifferFromTheDefaults() {
     RunView run =
         SampleRuns.run(

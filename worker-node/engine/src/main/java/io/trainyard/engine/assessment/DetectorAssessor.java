@@ -12,6 +12,7 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.StoredPredictions.Entry;
+import io.trainyard.engine.detection.DetectorMemory;
 import io.trainyard.engine.detection.score.BoxThreshold;
 import io.trainyard.engine.detection.score.DetectorScores;
 import io.trainyard.engine.detection.score.MissedObjects;
@@ -107,7 +108,8 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
             scores,
             BoxLabel.PATCH * map.length(1),
             BoxLabel.PATCH * map.length(2),
-            Collections.max(training.provenance().itemShape()));
+            Collections.max(training.provenance().itemShape()),
+            DetectorMemory.maxSide(training.provenance().layout().description()));
     int pictures = Math.toIntExact(training.trainedItemCount());
     return Stream.of(
             tooShort,

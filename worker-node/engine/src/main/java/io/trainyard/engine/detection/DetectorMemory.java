@@ -1,5 +1,6 @@
 package io.trainyard.engine.detection;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkDescription;
 
@@ -14,7 +15,18 @@ public final class DetectorMemory {
   /** Validation and the statistics of the layers have batches of their own. */
   private static final int OTHER_ITEMS = 4;
 
+  private static final double ROUNDING_MARGIN = 0.96;
+
   private DetectorMemory() {}
+
+  /** Returns the longer side up to which this head fits with a small batch, at least its own. */
+  public static int maxSide(NetworkDescription head) {
+    int side = BoxLabel.PATCH * Math.max(head.input().height(), head.input().width());
+    // The memory grows with the area, and tiles round each side to whole tokens.
+    double zoom = Math.sqrt((double) MAX_BYTES / bytes(head, SMALL_BATCH));
+    int fitting = (int) (ROUNDING_MARGIN * zoom * side) / BoxLabel.PATCH * BoxLabel.PATCH;
+    return Math.max(side, fitting);
+  }
 
   /** Returns the bytes of the batches and the activations. */
   public static long bytes(NetworkDescription head, int batchSize) {

@@ -27,16 +27,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the settings of a clone. With other data, another optimizer, time or model type, it gets
- * those of a new run with the given settings; see docs/decisions/0053-given-settings.md.
+ * Chooses the settings of a clone. With other data, another optimizer, resolution, time or model
+ * type, it gets those of a new run with the given settings; see
+ * docs/decisions/0053-given-settings.md.
  *
  * @param recorded the keys that were given for the parent; null if they are unknown
  */
 public record CloneDefaults(
     RunSettings defaults, RunSpec parent, @Nullable List<String> recorded, CloneRequest changes) {
 
+  /** The learning rate follows the optimizer, and the batch size follows the resolution. */
+  private static final List<String> OF_STEPS = List.of(OPTIMIZER.key(), "resolution");
+
   /** These settings change the time of an epoch severalfold. */
-  private static final List<String> OF_COST = List.of("layers", "units", "filters", "resolution");
+  private static final List<String> OF_COST = List.of("layers", "units", "filters");
 
   /** The hyperparameters of the clone, the keys of the given ones, and what to tell the user. */
   public record Choice(
@@ -65,7 +69,7 @@ public record CloneDefaults(
     boolean otherData = changes.dataset() != null && !isAlike(before.get(), after.get(), kept);
     boolean otherSteps =
         kept.model() != parent.model()
-            || GivenKeys.differing(kept, parent).contains(OPTIMIZER.key())
+            || GivenKeys.differing(kept, parent).stream().anyMatch(OF_STEPS::contains)
             || needsAnotherPlan(kept, after);
     Optional<TrainingData> data = otherData || otherSteps ? after.get() : Optional.empty();
     List<String> given = recorded == null ? null : givenFor(kept, recorded, data);

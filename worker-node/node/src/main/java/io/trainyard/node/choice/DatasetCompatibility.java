@@ -38,7 +38,7 @@ public final class DatasetCompatibility {
     FineTuningChoice.check(spec, data);
     checkShape(spec, data);
     if (data.kind().requiredEncoder().isPresent()) {
-      new DetectorRecipes(data).checkMemory(spec.hyperparameters());
+      new DetectorRecipes(data, GivenSettings.NONE).checkMemory(spec.hyperparameters());
     }
     int batch = spec.hyperparameters().batchSize();
     if (batch > dataset.trainingItems()) {

@@ -1,5 +1,7 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.contract.run.HyperparameterCatalog.BATCH_SIZE;
+import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
@@ -9,6 +11,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.Tiles;
+import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.detection.DetectorMemory;
@@ -20,8 +23,10 @@ import java.util.stream.Stream;
 /**
  * The settings of a detector for a dataset with boxes, from quick to accurate. The resolution gains
  * most; see docs/decisions/0052-object-detection.md.
+ *
+ * @param given every recipe has their resolution, head and batch size
  */
-record DetectorRecipes(TrainingData data) {
+record DetectorRecipes(TrainingData data, GivenSettings given) {
   private static final int WITHOUT_TILES = 448;
 
   /** Each step about doubles the time. */
@@ -39,10 +44,11 @@ record DetectorRecipes(TrainingData data) {
   List<Hyperparameters> all() {
     Hyperparameters standard = standard();
     int side = resolutionOf(standard) == Tiles.AS_STORED ? storedSide() : resolutionOf(standard);
+    List<Integer> sides = given.has(RESOLUTION) ? List.of() : SIDES;
     Stream<Hyperparameters> quicker =
-        SIDES.stream().filter(lower -> MIN_STEP * lower < side).map(this::at);
+        sides.stream().filter(lower -> MIN_STEP * lower < side).map(this::at);
     Stream<Hyperparameters> finer =
-        SIDES.stream()
+        sides.stream()
             .filter(higher -> higher > MIN_STEP * side && higher <= MAX_ENLARGEMENT * storedSide())
             .map(this::at);
     Stream<Hyperparameters> better =
@@ -52,8 +58,13 @@ record DetectorRecipes(TrainingData data) {
 
   /** Returns the default. It sees all stored pixels, as far as the memory of a worker allows. */
   Hyperparameters standard() {
-    if (storedSide() <= Tiles.MAX_TILE_SIDE) {
-      return Hyperparameters.defaultsOf(ModelType.MLP, data.view());
+    if (given.values().get(RESOLUTION.key()) instanceof Number side) {
+      return at(RESOLUTION.fromJson(side).intValue());
+    } else if (given.has(RESOLUTION)) {
+      // The trials of a search share one batch size.
+      return withBatch(usual(), DetectorMemory.SMALL_BATCH);
+    } else if (storedSide() <= Tiles.MAX_TILE_SIDE || variesMemory()) {
+      return withFittingBatch(usual());
     }
     return IntStream.iterate(storedSide(), side -> side > WITHOUT_TILES, side -> side - SIDE_STEP)
         .mapToObj(this::at)
@@ -62,15 +73,24 @@ record DetectorRecipes(TrainingData data) {
         .orElseGet(() -> at(WITHOUT_TILES));
   }
 
-  /** Returns the default with the given resolution and head, and with a batch that fits them. */
-  Hyperparameters standard(GivenSettings given) {
-    Hyperparameters usual =
-        given.values().get(RESOLUTION.key()) instanceof Number side
-            ? at(RESOLUTION.fromJson(side).intValue())
-            : standard();
-    return given.values().get(UNITS.key()) instanceof List<?> units
-        ? withFittingBatch(usual.with(UNITS, UNITS.fromJson(units)))
+  private Hyperparameters usual() {
+    Hyperparameters usual = Hyperparameters.defaultsOf(ModelType.MLP, data.view());
+    if (given.values().get(UNITS.key()) instanceof List<?> units) {
+      usual = usual.with(UNITS, UNITS.fromJson(units));
+    }
+    if (given.has(LAYERS) && !given.ofTrials()) {
+      usual = usual.with(LAYERS, given.textOr(LAYERS, LayerText.AUTO));
+    }
+    return given.values().get(BATCH_SIZE.key()) instanceof Integer batch
+        ? withBatch(usual, batch)
         : usual;
+  }
+
+  /** Tiles that fit one trial of such a search could be too large for another. */
+  private boolean variesMemory() {
+    return given.ofTrials()
+        && Stream.of(BATCH_SIZE, UNITS, LAYERS)
+            .anyMatch(setting -> given.values().get(setting.key()) instanceof String);
   }
 
   /** Says that a recipe has tiles, and how to do without them. */
@@ -100,22 +120,23 @@ record DetectorRecipes(TrainingData data) {
   }
 
   private Hyperparameters at(int side) {
-    return withFittingBatch(
-        Hyperparameters.defaultsOf(ModelType.MLP, data.view()).with(RESOLUTION, (long) side));
+    return withFittingBatch(usual().with(RESOLUTION, (long) side));
   }
 
   private Hyperparameters thorough(Hyperparameters recipe) {
     Hyperparameters longer = recipe.withEpochs(MORE_EPOCHS * recipe.epochs());
     Hyperparameters large = withFittingBatch(longer.with(UNITS, LARGE_HEAD));
-    return fitsWorker(large) ? large : longer;
+    return !given.has(UNITS) && !given.has(LAYERS) && fitsWorker(large) ? large : longer;
   }
 
   private Hyperparameters withFittingBatch(Hyperparameters recipe) {
     int small = Math.min(recipe.batchSize(), DetectorMemory.SMALL_BATCH);
-    return fitsWorker(recipe)
-        ? recipe
-        : new Hyperparameters(
-            recipe.epochs(), small, recipe.learningRate(), recipe.seed(), recipe.additional());
+    return given.has(BATCH_SIZE) || fitsWorker(recipe) ? recipe : withBatch(recipe, small);
+  }
+
+  private static Hyperparameters withBatch(Hyperparameters recipe, int size) {
+    return new Hyperparameters(
+        recipe.epochs(), size, recipe.learningRate(), recipe.seed(), recipe.additional());
   }
 
   private boolean fitsWorker(Hyperparameters recipe) {

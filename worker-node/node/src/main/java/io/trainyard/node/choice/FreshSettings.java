@@ -15,6 +15,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
@@ -33,6 +34,9 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
       Stream.of(LAYERS, UNITS, FILTERS, OPTIMIZER, EPOCHS, PATIENCE)
           .map(HyperparameterDefinition::key)
           .toList();
+
+  /** Runs without a record have at most this export format, so nobody gave a later setting. */
+  private static final int UNRECORDED = 6;
 
   /** Keeps the method, the seed and the given settings of a run, and chooses the others. */
   RunSpec complete(RunSpec run, List<String> given) {
@@ -84,6 +88,10 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
             GivenKeys.differing(run, complete(run, model)).stream()
                 .filter(LEADING::contains)
                 .toList());
-    return GivenKeys.union(leading, GivenKeys.differing(run, complete(run, leading)));
+    List<String> others =
+        GivenKeys.differing(run, complete(run, leading)).stream()
+            .filter(key -> HyperparameterCatalog.find(key).orElseThrow().since() <= UNRECORDED)
+            .toList();
+    return GivenKeys.union(leading, others);
   }
 }

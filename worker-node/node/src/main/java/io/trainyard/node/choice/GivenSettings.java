@@ -44,11 +44,14 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     return new GivenSettings(all, true);
   }
 
-  /** Of the basic hyperparameters, only the epochs change other defaults. */
+  /** Of the basic hyperparameters, only the epochs and the batch size change other defaults. */
   private static Map<String, Object> valuesOf(TaskRequest request) {
     Map<String, Object> all = new HashMap<>(request.additional());
     if (request.epochs() != null) {
       all.put(HyperparameterCatalog.EPOCHS.key(), request.epochs());
+    }
+    if (request.batchSize() != null) {
+      all.put(HyperparameterCatalog.BATCH_SIZE.key(), request.batchSize());
     }
     return all;
   }

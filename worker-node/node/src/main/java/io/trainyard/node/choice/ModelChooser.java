@@ -53,8 +53,8 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   }
 
   private Recommendation detector(CodedReason why, GivenSettings given) {
-    DetectorRecipes recipes = new DetectorRecipes(data);
-    Hyperparameters seen = recipes.standard(given);
+    DetectorRecipes recipes = new DetectorRecipes(data, given);
+    Hyperparameters seen = recipes.standard();
     List<CodedReason> sentences = new ArrayList<>(List.of(why));
     recipes.aboutTiles(seen).ifPresent(sentences::add);
     sentences.add(encodingTime(seen));

@@ -151,7 +151,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
       return run;
     }
     Stream<CodedReason> tiles =
-        new DetectorRecipes(data).aboutTiles(run.hyperparameters()).stream();
+        new DetectorRecipes(data, GivenSettings.NONE).aboutTiles(run.hyperparameters()).stream();
     return run.withChoice(
         ModelChoice.of(Stream.concat(choice.codedReasons().stream().limit(1), tiles).toList()));
   }

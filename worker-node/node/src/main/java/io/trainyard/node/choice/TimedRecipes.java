@@ -57,7 +57,7 @@ record TimedRecipes(TrainingData data, RunSpec standard, TaskRequest request) {
 
   /** Returns the recipes of a detector with the given settings, and their usual epochs. */
   List<Hyperparameters> detectors() {
-    return new DetectorRecipes(data)
+    return new DetectorRecipes(data, GivenSettings.of(request))
         .all().stream()
             .map(recipe -> request.without(TIME).toSpec(standard.model(), recipe).hyperparameters())
             .toList();

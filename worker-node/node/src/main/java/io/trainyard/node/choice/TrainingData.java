@@ -119,7 +119,7 @@ public record TrainingData(
     ConvnetDefaults convnet = new ConvnetDefaults(this, given);
     if (kind().requiredEncoder().isPresent()) {
       return model == ModelType.MLP
-          ? new DetectorRecipes(this).standard(given)
+          ? new DetectorRecipes(this, given).standard()
           : Hyperparameters.defaultsOf(model, view);
     } else if (model == ModelType.MLP && given.wantsTabularRecipe()) {
       return TabularRecipe.defaultsFor(view);
@@ -136,7 +136,7 @@ public record TrainingData(
 
   Hyperparameters defaults(Encoder encoder) {
     return kind().requiredEncoder().equals(Optional.of(encoder))
-        ? new DetectorRecipes(this).standard()
+        ? new DetectorRecipes(this, GivenSettings.NONE).standard()
         : Hyperparameters.defaultsOf(encoder, view);
   }
 

@@ -4,19 +4,24 @@ import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.engine.detection.DetectorMemory;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +71,7 @@ class DetectorRecipesTest {
     TrainingData data = boxes(side, 3);
     TrainingTime time = TrainingTime.on(data, new FakeResources());
 
-    List<Hyperparameters> recipes = new DetectorRecipes(data).all();
+    List<Hyperparameters> recipes = new DetectorRecipes(data, GivenSettings.NONE).all();
 
     recipes.forEach(recipe -> check(data, recipe));
     assertThat(recipes.indexOf(data.defaults(ModelType.MLP))).isBetween(1, recipes.size() - 2);
@@ -78,7 +83,7 @@ class DetectorRecipesTest {
   @Test
   void quickAndBestChooseTheFirstAndTheLastRecipeAndNameItsTiles() {
     TrainingData data = boxes(448, 3);
-    List<Hyperparameters> recipes = new DetectorRecipes(data).all();
+    List<Hyperparameters> recipes = new DetectorRecipes(data, GivenSettings.NONE).all();
 
     RunSpec quick = timed("quick", data);
     RunSpec best = timed("best", data);
@@ -90,8 +95,114 @@ class DetectorRecipesTest {
     assertThat(Objects.requireNonNull(timed("10s", data).choice()).reason()).contains("too short");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"quick", "30m", "best"})
+  void aTimeKeepsAGivenResolutionAndFitsTheBatchToIt(String time) {
+    TrainingData data = boxes(448, 3);
+    Map<String, Object> given = Map.of("time", time, "resolution", 1008);
+
+    RunSpec run = complete(TaskRequest.DEFAULTS.withAdditional(given), data);
+
+    check(data, run.hyperparameters());
+    assertThat(resolution(run.hyperparameters())).isEqualTo(1008);
+  }
+
+  @Test
+  void theDefaultResolutionGivesWayToAGivenBatchOrHead() {
+    TrainingData data = boxes(1008, 3);
+    List<TaskRequest> requests =
+        List.of(
+            new TaskRequest(null, null, 16, null, null, null, null, null, null, Map.of()),
+            TaskRequest.DEFAULTS.withAdditional(Map.of("units", List.of(512, 512, 512))),
+            TaskRequest.DEFAULTS.withAdditional(
+                Map.of("layers", "conv 512, relu, conv 512, relu, conv 512, relu")));
+
+    for (TaskRequest request : requests) {
+      Hyperparameters chosen = complete(request, data).hyperparameters();
+      check(data, chosen);
+      assertThat(resolution(chosen)).isLessThan(1008);
+    }
+  }
+
+  @Test
+  void aCloneWithAnotherResolutionGetsABatchThatFits() throws IOException {
+    TrainingData data = boxes(448, 3);
+    RunSpec parent = complete(TaskRequest.DEFAULTS, data);
+    RunSpec clone = cloneOf(parent, List.of(), Map.of("resolution", 896), data);
+
+    check(data, clone.hyperparameters());
+    assertThat(clone.hyperparameters().batchSize())
+        .isLessThan(parent.hyperparameters().batchSize());
+  }
+
+  @Test
+  void aDetectorFromBeforeTilesGetsThemWithMoreTime() throws IOException {
+    TrainingData data = boxes(672, 3);
+    RunSpec old =
+        TaskRequest.DEFAULTS.toSpec(
+            ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP, data.view()));
+
+    RunSpec clone = cloneOf(old, null, Map.of("time", "best"), data);
+
+    assertThat(resolution(clone.hyperparameters())).isGreaterThan(672);
+  }
+
+  private static RunSpec cloneOf(
+      RunSpec parent, List<String> given, Map<String, Object> changed, TrainingData data)
+      throws IOException {
+    CloneRequest changes = Json.read(Json.bytes(changed), CloneRequest.class);
+    Hyperparameters own = parent.hyperparameters();
+    TaskRequest inherited =
+        new TaskRequest(
+            null,
+            own.epochs(),
+            own.batchSize(),
+            own.learningRate(),
+            own.seed(),
+            null,
+            null,
+            null,
+            null,
+            own.additional());
+    return parent.withHyperparameters(
+        new CloneDefaults(new FakeResources().settings(), parent, given, changes)
+            .choose(changes.over(inherited), () -> Optional.of(data), () -> Optional.of(data))
+            .settings());
+  }
+
+  @Test
+  void everyTrialOfASearchFits() {
+    TrainingData data = boxes(672, 3);
+    Hyperparameters forSides = ofTrials(Map.of("resolution", "448,672,896"), data);
+    Hyperparameters forBatches = ofTrials(Map.of("batchSize", "8,32"), data);
+
+    check(data, forSides.with(RESOLUTION, 896L));
+    check(data, new Hyperparameters(1, 32, 0.01, 1, forBatches.additional()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 80, 300})
+  void theResolutionThatAFindingAdvisesFits(int classes) {
+    TrainingData data = boxes(1260, classes);
+    for (long side : List.of(280L, 448L, 672L)) {
+      Hyperparameters coarse = data.defaults(ModelType.MLP).with(RESOLUTION, side);
+      int advised = DetectorMemory.maxSide(data.layout(ModelType.MLP, coarse).description());
+
+      assertThat(advised).isGreaterThan(672);
+      Map<String, Object> finer = coarse.with(RESOLUTION, (long) advised).additional();
+      check(data, new Hyperparameters(1, DetectorMemory.SMALL_BATCH, 0.01, 1, finer));
+    }
+  }
+
+  private static Hyperparameters ofTrials(Map<String, String> space, TrainingData data) {
+    return data.defaults(ModelType.MLP, GivenSettings.ofTrials(TaskRequest.DEFAULTS, space));
+  }
+
   private static RunSpec timed(String time, TrainingData data) {
-    TaskRequest request = TaskRequest.DEFAULTS.withAdditional(Map.of("time", time));
+    return complete(TaskRequest.DEFAULTS.withAdditional(Map.of("time", time)), data);
+  }
+
+  private static RunSpec complete(TaskRequest request, TrainingData data) {
     return new FakeResources().settings().complete(null, request, GivenSettings.of(request), data);
   }
 

@@ -55,8 +55,8 @@ class FixedWorkersTest {
       })
   void onlyMuonOnSeveralWorkersIsMarkedAndKeptFromOlderWorkers(String fields, boolean marked)
       throws IOException {
-    // The default factor would need the newer format by itself.
-    Run run = submit(fields + ",'adamwFactor':1");
+    // The default factor and mirroring would need the newer format by themselves.
+    Run run = submit(fields + ",'adamwFactor':1,'mirror':false");
 
     assertThat(isMarked(run)).isEqualTo(marked);
     assertThat(run.formatOfSettings()).isEqualTo(marked ? 7 : 6);

@@ -2,6 +2,7 @@ package io.trainyard.engine.detection.score;
 
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Finding;
@@ -22,8 +23,10 @@ import java.util.function.Predicate;
  *
  * @param rows with {@code columns} the size in pixels at which the detector sees an item
  * @param storedSide the longer side of a stored item
+ * @param maxSide the highest resolution that fits into the memory of a worker
  */
-public record MissedObjects(DetectorScores scores, int rows, int columns, int storedSide) {
+public record MissedObjects(
+    DetectorScores scores, int rows, int columns, int storedSide, int maxSide) {
 
   /** An object with less area than a square of this side is small. */
   private static final int SMALL_SIDE = 2 * BoxLabel.PATCH;
@@ -68,19 +71,24 @@ public record MissedObjects(DetectorScores scores, int rows, int columns, int st
       return Optional.empty();
     }
     int side = Math.max(rows, columns);
-    if (storedSide >= MIN_ZOOM * side) {
+    int finerSide = Math.min(storedSide, maxSide);
+    if (finerSide >= MIN_ZOOM * side) {
+      // A time that suited the coarse pictures would not suffice to encode the finer ones.
       Remedy finer =
           Remedy.cloneWith(
               Map.of(
                   HyperparameterCatalog.RESOLUTION.key(),
-                  storedSide,
+                  finerSide,
                   HyperparameterCatalog.BATCH_SIZE.key(),
-                  DetectorMemory.SMALL_BATCH));
+                  DetectorMemory.SMALL_BATCH,
+                  HyperparameterCatalog.TIME.key(),
+                  TimeText.STANDARD));
       return Optional.of(
           FindingCode.RESOLUTION_TOO_LOW.with(
-              finer, side, percent(small), (int) small.objects(), storedSide));
+              finer, side, percent(small), (int) small.objects(), finerSide));
     }
-    double zoom = Math.min(ADVISED_ZOOM, (double) MAX_RESIZE / side);
+    double zoom = Math.min(ADVISED_ZOOM, (double) Math.min(MAX_RESIZE, maxSide) / side);
+    boolean moreDetail = zoom * side >= MIN_ZOOM * Math.min(side, storedSide);
     return Optional.of(
         FindingCode.OBJECTS_TOO_SMALL.with(
             Remedy.none(),
@@ -88,7 +96,7 @@ public record MissedObjects(DetectorScores scores, int rows, int columns, int st
             SMALL_SIDE,
             percent(small),
             compared ? percent(larger) : 0,
-            zoom < MIN_ZOOM ? 0 : 1,
+            moreDetail ? 1 : 0,
             zoomed(rows, zoom) + "x" + zoomed(columns, zoom)));
   }
 

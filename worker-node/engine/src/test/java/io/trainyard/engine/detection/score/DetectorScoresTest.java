@@ -96,13 +96,17 @@ class DetectorScoresTest {
   void missedSmallObjectsAskForALargerSizeOrForTiles() {
     add(20, List.of(fish(1, LARGE), fish(1, SMALL)), List.of(fish(0.9, LARGE)));
 
-    assertThat(new MissedObjects(scores(), 280, 392, 392).tooSmall().orElseThrow().text())
+    assertThat(new MissedObjects(scores(), 280, 392, 392, 1120).tooSmall().orElseThrow().text())
         .contains("0 % of the 20 objects", "but 100 % of the larger", "--resize 420x588");
-    Finding scaledDown = new MissedObjects(scores(), 280, 392, 840).tooSmall().orElseThrow();
+    Finding scaledDown = new MissedObjects(scores(), 280, 392, 840, 1120).tooSmall().orElseThrow();
     assertThat(scaledDown.text()).contains("At the resolution 392");
     assertThat(scaledDown.remedy().command("r"))
-        .contains("trainyard clone r --set batchSize=4 --set resolution=840");
-    assertThat(new MissedObjects(scores(), 896, 896, 896).tooSmall().orElseThrow().text())
+        .contains("trainyard clone r --set batchSize=4 --set resolution=840 --set time=standard");
+    assertThat(new MissedObjects(scores(), 448, 448, 1260, 1120).tooSmall().orElseThrow().text())
+        .contains("allow 1120");
+    assertThat(new MissedObjects(scores(), 896, 896, 448, 1120).tooSmall().orElseThrow().text())
+        .contains("--resize 1022x1022");
+    assertThat(new MissedObjects(scores(), 896, 896, 896, 1120).tooSmall().orElseThrow().text())
         .contains("Cut the pictures");
   }
 
@@ -112,7 +116,7 @@ class DetectorScoresTest {
     add(20, both, both);
     add(40, both, List.of());
 
-    assertThat(new MissedObjects(scores(), 392, 392, 392).tooSmall()).isEmpty();
+    assertThat(new MissedObjects(scores(), 392, 392, 392, 1120).tooSmall()).isEmpty();
   }
 
   @Test
@@ -120,11 +124,11 @@ class DetectorScoresTest {
     add(40, List.of(fish(1, LARGE)), List.of(fish(0.9, LARGE)));
     add(2, List.of(new ClassBox(2, 1, LARGE)), List.of());
     add(6, List.of(new ClassBox(2, 1, LARGE)), List.of(new ClassBox(2, 0.3, LARGE)));
-    assertThat(new MissedObjects(scores(), 392, 392, 392).rareClass()).isEmpty();
+    assertThat(new MissedObjects(scores(), 392, 392, 392, 1120).rareClass()).isEmpty();
 
     add(8, List.of(new ClassBox(1, 1, LARGE)), List.of());
 
-    assertThat(new MissedObjects(scores(), 392, 392, 392).rareClass().map(Finding::values))
+    assertThat(new MissedObjects(scores(), 392, 392, 392, 1120).rareClass().map(Finding::values))
         .contains(List.of("ray", 8, 0));
   }
 
