@@ -2,6 +2,7 @@ package io.trainyard.contract.score;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Lineage;
@@ -75,6 +76,10 @@ public record SettingChange(String key, String before, String after) {
       if (LayerSettings.applies(setting, run.model(), run.hyperparameters())) {
         values.put(setting.key(), text(run.hyperparameters().get(setting, run.model())));
       }
+    }
+    if (TimeText.secondsOf(run.hyperparameters()) > 0 && run.state().isTerminal()) {
+      // With a time budget, the hyperparameter is only the expectation at the submission.
+      values.put(HyperparameterCatalog.EPOCHS.key(), String.valueOf(run.begunEpochs()));
     }
     for (Steering steered : run.steering()) {
       HyperparameterDefinition<?> setting =

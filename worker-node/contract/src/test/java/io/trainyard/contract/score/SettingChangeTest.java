@@ -47,6 +47,13 @@ class SettingChangeTest {
   }
 
   @Test
+  void aRunWithATimeHasTheEpochsThatItHasTrained() throws IOException {
+    RunView timed = run(json -> json.withObject("/hyperparameters").put("time", "5m"));
+
+    assertThat(between(timed, run(json -> {}))).contains(new SettingChange("epochs", "12", "50"));
+  }
+
+  @Test
   void onlyAppliedSteeringCounts() throws IOException {
     List<Steering> steering =
         List.of(

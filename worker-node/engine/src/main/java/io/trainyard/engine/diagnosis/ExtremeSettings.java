@@ -7,6 +7,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.DROPOUT;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 import static io.trainyard.contract.run.HyperparameterCatalog.ROTATION;
+import static io.trainyard.contract.run.HyperparameterCatalog.SCHEDULE;
 import static io.trainyard.contract.run.HyperparameterCatalog.SHIFT;
 import static io.trainyard.contract.run.HyperparameterCatalog.WARMUP_EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.WEIGHT_DECAY;
@@ -73,7 +74,7 @@ record ExtremeSettings(TrainingJob job, Hyperparameters usual) {
             from(EXTREME_SHIFT_OR_ZOOM, SHIFT),
             from(EXTREME_SHIFT_OR_ZOOM, ZOOM),
             from(EXTREME_BRIGHTNESS, BRIGHTNESS),
-            from(EXTREME_WARMUP * job.hyperparameters().epochs(), WARMUP_EPOCHS))
+            longWarmup())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -95,6 +96,12 @@ record ExtremeSettings(TrainingJob job, Hyperparameters usual) {
         ? Optional.of(
             FindingCode.EXTREME_SETTING.with(remedy, NAMED.indexOf(setting), own(setting)))
         : Optional.empty();
+  }
+
+  /** The linear schedule ends its warm-up after half of the epochs at the latest. */
+  private Optional<Finding> longWarmup() {
+    return from(EXTREME_WARMUP * job.hyperparameters().epochs(), WARMUP_EPOCHS)
+        .filter(finding -> !own(SCHEDULE).equals("linear"));
   }
 
   private Optional<Finding> tightClipping() {

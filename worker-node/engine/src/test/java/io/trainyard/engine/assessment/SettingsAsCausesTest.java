@@ -68,6 +68,14 @@ class SettingsAsCausesTest {
   }
 
   @Test
+  void theLinearScheduleShortensALongWarmupSoThatIsNotBlamed() throws IOException {
+    SampleTraining random = SampleTraining.table(4, 2, SampleTraining.clusters(2, 0));
+
+    assertThat(codes(random.with(Map.of("schedule", "linear", "warmupEpochs", 100)).assess()))
+        .doesNotContain("EXTREME_SETTING");
+  }
+
+  @Test
   void tightClippingHarmsOnlySgd() throws IOException {
     assertThat(codes(table.with(Map.of("clipNorm", 0.001)).assess())).isEmpty();
     assertThat(table.with(Map.of("optimizer", "sgd")).assess().findings().get(0).text())

@@ -5,6 +5,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
+import static io.trainyard.contract.run.HyperparameterCatalog.WARMUP_EPOCHS;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -77,6 +78,8 @@ public record CloneDefaults(
     if (data.isPresent()) {
       given = given == null ? givenFor(kept, inferred(before.get()), data) : given;
       clone = new FreshSettings(defaults, data.get()).asSubmitted(kept, given);
+    } else if (given == null || !given.contains(WARMUP_EPOCHS.key())) {
+      clone = withSameWarmupFraction(kept);
     }
     List<CodedReason> notes = differences(kept, clone);
     Optional.ofNullable(clone.choice()).ifPresent(added -> notes.addAll(added.codedReasons()));
@@ -93,6 +96,21 @@ public record CloneDefaults(
       notes.add(SettingNote.AVERAGING_BEGINS.reason());
     }
     return new Choice(clone.hyperparameters(), given, notes);
+  }
+
+  /** A run with a time has warmed up for a fraction of it, however many epochs it has trained. */
+  private RunSpec withSameWarmupFraction(RunSpec kept) {
+    Hyperparameters timed = parent.hyperparameters();
+    if (TimeText.secondsOf(timed) == 0
+        || changes.epochs() == null
+        || !inherits(WARMUP_EPOCHS, kept)) {
+      return kept;
+    }
+    double fraction = timed.get(WARMUP_EPOCHS, parent.model()) / timed.epochs();
+    double epochs = Math.round(100 * fraction * kept.hyperparameters().epochs()) / 100.0;
+    return fraction == 0
+        ? kept
+        : kept.withHyperparameters(kept.hyperparameters().with(WARMUP_EPOCHS, epochs));
   }
 
   /** Returns whether the network and the epochs must be fitted to the clone's time. */

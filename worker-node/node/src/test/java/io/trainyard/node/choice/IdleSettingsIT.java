@@ -131,7 +131,8 @@ class IdleSettingsIT {
   void theRemediesForExtremeSettingsAct(String dataset, ModelType model, String network)
       throws IOException {
     TrainingData data = data(dataset);
-    String extreme = "epochs=1;batchSize=4;dropout=0.8;weightDecay=1;warmupEpochs=4;";
+    String extreme =
+        "epochs=1;batchSize=4;dropout=0.8;weightDecay=1;schedule=constant;warmupEpochs=4;";
     String augmented = dataset.equals("pictures") ? "rotation=90;shift=0.4;zoom=0.4;" : "";
     TaskRequest request = request(extreme + augmented + network, TaskRequest.class);
 

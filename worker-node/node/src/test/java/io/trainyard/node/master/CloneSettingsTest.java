@@ -292,6 +292,18 @@ class CloneSettingsTest {
     }
   }
 
+  @Test
+  void epochsInPlaceOfATimeKeepTheFractionOfTheWarmupUnlessItWasGiven() throws IOException {
+    Run timed = submit(CNN, "{'dataset':'badges','time':'20s'}");
+    Run given = submit(CNN, "{'dataset':'badges','time':'20s','warmupEpochs':2}");
+
+    assertThat(settings(cloneOf(timed, "{'epochs':3}")).additional())
+        .containsEntry("warmupEpochs", 0.3)
+        .containsEntry("layers", settings(timed).additional().get("layers"));
+    assertThat(settings(cloneOf(given, "{'epochs':3}")).additional())
+        .containsEntry("warmupEpochs", 2.0);
+  }
+
   private static Hyperparameters withoutMirroring(Run run) {
     Hyperparameters rest = settings(run).without(HyperparameterCatalog.MIRROR);
     return TaskRequest.DEFAULTS.toSpec(CNN, rest).hyperparameters();

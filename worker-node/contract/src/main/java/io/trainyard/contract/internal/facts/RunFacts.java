@@ -6,6 +6,7 @@ import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -158,6 +159,10 @@ public record RunFacts(
                     setting.group() == HyperparameterDefinition.Group.BASIC
                         || setting == HyperparameterCatalog.OPTIMIZER
                         || settings.additional().containsKey(setting.key()))
+            // A time takes the place of the epochs.
+            .filter(
+                setting ->
+                    setting != HyperparameterCatalog.EPOCHS || TimeText.secondsOf(settings) == 0)
             .map(
                 setting ->
                     setting(

@@ -97,7 +97,8 @@ public record TrainingSentences(Sentences sentences, RunView run) {
         Stream.of(of.load(), of.train(), of.validate(), of.test(), of.save(), of.total())
             .map(sentences.numbers()::seconds)
             .toArray();
-    return sentences.get("fact.time.phases", times) + ", " + speed(result.imagesPerSecond());
+    String text = sentences.get("fact.time.phases", times) + ", " + speed(result.imagesPerSecond());
+    return run.attempt() > 1 ? sentences.get("fact.time.lastAttempt", text) : text;
   }
 
   @Nullable String checkpoint() {

@@ -50,6 +50,23 @@ class RunFactsTest {
   }
 
   @Test
+  void aTimeTakesThePlaceOfTheEpochsThatWereOnlyExpected() throws IOException {
+    run.withObject("/hyperparameters").put("time", "5m");
+
+    assertThat(lines(Group.SETTINGS, Sentences.PLAIN))
+        .anyMatch(line -> line.endsWith(": 5m"))
+        .noneMatch(line -> line.startsWith("Epochs"));
+  }
+
+  @Test
+  void saysThatTheTimesOfAResumedRunAreThoseOfItsLastAttempt() throws IOException {
+    run.put("attempt", 1);
+    assertThat(lines(Group.TRAINING, Sentences.PLAIN)).noneMatch(it -> it.contains("last attempt"));
+    run.put("attempt", 2);
+    assertThat(lines(Group.TRAINING, Sentences.PLAIN)).anyMatch(it -> it.contains("last attempt"));
+  }
+
+  @Test
   void showsChangedSettingsAndThoseOfANewerCluster() throws IOException {
     run.withObject("/hyperparameters")
         .put("weightDecay", 0.001)
