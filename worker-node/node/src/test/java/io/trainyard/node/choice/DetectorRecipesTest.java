@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,7 +149,7 @@ class DetectorRecipesTest {
   }
 
   private static RunSpec cloneOf(
-      RunSpec parent, List<String> given, Map<String, Object> changed, TrainingData data)
+      RunSpec parent, @Nullable List<String> given, Map<String, Object> changed, TrainingData data)
       throws IOException {
     CloneRequest changes = Json.read(Json.bytes(changed), CloneRequest.class);
     Hyperparameters own = parent.hyperparameters();
