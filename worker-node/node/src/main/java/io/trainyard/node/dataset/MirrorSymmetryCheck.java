@@ -21,7 +21,6 @@ import java.util.stream.LongStream;
  * the dataset that it becomes. Blocking; safe for use by any thread.
  */
 final class MirrorSymmetryCheck {
-  private static final int MAX_PICTURES = 1_600;
   private static final int MAX_BYTES = 20_000_000;
 
   private final BlobCache cache;
@@ -44,7 +43,7 @@ final class MirrorSymmetryCheck {
     ItemShape shape = new ItemShape(manifest.itemShape());
     MirrorSymmetry symmetry = new MirrorSymmetry(shape);
     CachedChunkSource chunks = CachedChunkSource.of(manifest, Split.TRAINING, cache);
-    int left = sampleSize(shape);
+    int left = sampleSize(shape, manifest.classes());
     for (int number = 0; number < chunks.chunks() && left > 0; number++) {
       Chunk chunk = chunks.get(number);
       for (int item = 0; item < chunk.items() && left > 0; item++, left--) {
@@ -60,7 +59,7 @@ final class MirrorSymmetryCheck {
     ByteBuffer picture = ByteBuffer.allocate(items.itemBytes());
     LongStream order = new StoredOrder(upload).indices(Split.TRAINING);
     try {
-      for (long index : order.limit(sampleSize(items.itemShape())).toArray()) {
+      for (long index : order.limit(sampleSize(items.itemShape(), items.classes())).toArray()) {
         items.read(index, picture.clear());
         symmetry.add(picture.array(), items.label(index));
       }
@@ -70,7 +69,7 @@ final class MirrorSymmetryCheck {
     return symmetry.holds();
   }
 
-  private static int sampleSize(ItemShape shape) {
-    return Math.min(MAX_PICTURES, MAX_BYTES / shape.size());
+  private static int sampleSize(ItemShape shape, int classes) {
+    return (int) Math.min(MirrorSymmetry.sampleSize(classes), MAX_BYTES / shape.size());
   }
 }

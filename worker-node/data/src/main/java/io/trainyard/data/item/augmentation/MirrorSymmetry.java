@@ -37,6 +37,11 @@ public final class MirrorSymmetry {
   /** Of the asymmetry of a class, its mirror image has at least this share with the other sign. */
   private static final double OPPOSITE = 0.7;
 
+  private static final int MIN_SAMPLE = 1_600;
+
+  /** With 16 photos of each, one of a hundred classes often seems to have a direction by chance. */
+  private static final int SAMPLE_OF_CLASS = 64;
+
   private final int rows;
   private final int columns;
   private final int channels;
@@ -49,6 +54,11 @@ public final class MirrorSymmetry {
     this.rows = shape.length(0);
     this.columns = shape.length(1);
     this.channels = shape.size() / (rows * columns);
+  }
+
+  /** Returns how many pictures give {@link #holds} a reliable answer. */
+  public static long sampleSize(int classes) {
+    return Math.max(MIN_SAMPLE, (long) SAMPLE_OF_CLASS * classes);
   }
 
   public void add(byte[] picture, int label) {

@@ -15,6 +15,8 @@ class MirrorSymmetryTest {
   private static final int SIDE = 32;
   private static final Figure DISC = (x, y) -> x * x + y * y < 50;
   private static final Figure CROSS = (x, y) -> Math.abs(x * y) < 8 && x * x + y * y < 80;
+  private static final Figure STRIPES =
+      (x, y) -> Math.floorMod(x + y, 12) < 6 && x * x + y * y < 200;
   private static final Figure RIGHT_ARROW =
       (x, y) -> x < 0 ? x > -9 && Math.abs(y) < 2 : Math.abs(y) < 8 - x;
   private static final Figure LEFT_ARROW = (x, y) -> RIGHT_ARROW.covers(-x, y);
@@ -39,6 +41,20 @@ class MirrorSymmetryTest {
     for (int i = 0; i < 200; i++) {
       symmetry.add(picture(random.nextBoolean() ? LEFT_ARROW : RIGHT_ARROW), 0);
       symmetry.add(picture(DISC), 1);
+    }
+
+    assertThat(symmetry.holds()).isTrue();
+  }
+
+  @Test
+  void theSampleIsLargeEnoughForAHundredClassesThatFaceBothWays() {
+    MirrorSymmetry symmetry = new MirrorSymmetry(ItemShape.of(SIDE, SIDE, 3));
+    List<Figure> figures = List.of(STRIPES, (x, y) -> STRIPES.covers(-x, y));
+    for (int i = 0; i < MirrorSymmetry.sampleSize(100); i++) {
+      symmetry.add(picture(figures.get(random.nextInt(2))), random.nextInt(100));
+      if (i + 1 == MirrorSymmetry.sampleSize(10)) {
+        assertThat(symmetry.holds()).as("with the sample for ten classes").isFalse();
+      }
     }
 
     assertThat(symmetry.holds()).isTrue();
