@@ -23,6 +23,7 @@ final class TensorEmbedder implements Embedder {
   private final EncoderSession session;
   private final int itemSize;
   private final long workingBytes;
+  private final long spareBytes;
 
   /**
    * The buffers are direct, or ONNX Runtime would leave a copy of each item to the garbage
@@ -30,18 +31,24 @@ final class TensorEmbedder implements Embedder {
    */
   private final Queue<FloatBuffer> unusedBuffers = new ConcurrentLinkedQueue<>();
 
+  TensorEmbedder(EncoderSession session, int itemSize, long workingBytes) {
+    this(session, itemSize, workingBytes, 0);
+  }
+
   /**
    * @param workingBytes the approximate memory that encoding one item takes
+   * @param spareBytes the memory that the items may take beyond that of the threads
    */
-  TensorEmbedder(EncoderSession session, int itemSize, long workingBytes) {
+  TensorEmbedder(EncoderSession session, int itemSize, long workingBytes, long spareBytes) {
     this.session = session;
     this.itemSize = itemSize;
     this.workingBytes = workingBytes;
+    this.spareBytes = spareBytes;
   }
 
   @Override
   public int maxBatchSize() {
-    long fitting = ComputeThreads.shared().limit() * BYTES_PER_THREAD / workingBytes;
+    long fitting = (ComputeThreads.shared().limit() * BYTES_PER_THREAD + spareBytes) / workingBytes;
     return (int) Math.max(1, Math.min(fitting, MAX_BUFFER_BYTES / Float.BYTES / itemSize));
   }
 

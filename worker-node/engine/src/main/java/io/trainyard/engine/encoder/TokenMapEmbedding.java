@@ -29,6 +29,9 @@ public record TokenMapEmbedding(ItemShape picture, Tiles tiles) implements Embed
   /** The map is held a few times while its tiles are joined, and so are the pixels. */
   private static final long BYTES_PER_JOINED_TOKEN = 15_000;
 
+  /** The head does not train yet. Without its memory, tiles would leave every second core idle. */
+  private static final long SPARE_BYTES = 300_000_000;
+
   /** Takes a value of the hyperparameter {@code resolution}. */
   public TokenMapEmbedding(ItemShape picture, int resolution) {
     this(picture, Tiles.of(picture.length(0), picture.length(1), resolution));
@@ -89,7 +92,8 @@ public record TokenMapEmbedding(ItemShape picture, Tiles tiles) implements Embed
         EncoderSession.open(file, add(file, pixels), size()),
         picture.size(),
         BYTES_PER_TOKEN * tiles.tokensOfTile()
-            + BYTES_PER_JOINED_TOKEN * (tiles.passes() - 1) * tiles.tokensOfTile());
+            + BYTES_PER_JOINED_TOKEN * (tiles.passes() - 1) * tiles.tokensOfTile(),
+        SPARE_BYTES);
   }
 
   /**

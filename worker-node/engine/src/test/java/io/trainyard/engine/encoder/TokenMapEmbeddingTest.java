@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.internal.label.Tiles;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +49,17 @@ class TokenMapEmbeddingTest {
     assertThat(IntStream.range(0, map.length))
         .allMatch(i -> map[i] == Math.round(map[i] * 255) * (1f / 255));
     assertThat(filledColumns(map)).containsExactly(0, 1, 2, 3);
+  }
+
+  @Test
+  void bothOfTwoThreadsEncodeEvenTheMostTiles() throws IOException {
+    ComputeThreads before = new ComputeThreads(2).install();
+    TokenMapEmbedding largest = new TokenMapEmbedding(ItemShape.of(1260, 1260, 3), 1260);
+    try (Embedder embedder = largest.open(new TinyWeights(folder))) {
+      assertThat(embedder.maxBatchSize()).isEqualTo(2);
+    } finally {
+      before.install().close();
+    }
   }
 
   @Test
