@@ -27,21 +27,28 @@ record SharedEpochs(TrainingData data, TrainingTime time) {
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     ModelType model = chosen.model();
     Hyperparameters usual = chosen.hyperparameters();
-    if (given.has(EPOCHS)
-        || TimeText.secondsOf(usual) > 0
-        || !isOneNetworkFromScratch(model, usual)) {
+    if (given.has(EPOCHS) || TimeText.secondsOf(usual) > 0) {
+      return chosen;
+    }
+    int epochs = (int) Math.round(usual.epochs() * factor(model, usual));
+    if (epochs == usual.epochs()) {
       return chosen;
     }
     SharingGain.Times times = time.times(model, usual);
-    int epochs = (int) Math.round(usual.epochs() * (1 + FRACTION_PER_HELPER * (times.used() - 1)));
-    if (times.used() < MIN_COMPUTERS || epochs == usual.epochs()) {
-      return chosen;
-    }
     Hyperparameters longer = withEpochs(model, usual, epochs, given);
     return time.seconds(model, longer) < times.aloneSeconds()
         ? new Recommendation(model, longer, chosen.choice())
             .because(CodedReason.of(ReasonCode.SHARED_EPOCHS, times.used(), epochs, usual.epochs()))
         : chosen;
+  }
+
+  /** Returns how many epochs on the free computers are worth one epoch on a single computer. */
+  double factor(ModelType model, Hyperparameters settings) {
+    if (!isOneNetworkFromScratch(model, settings)) {
+      return 1;
+    }
+    int computers = time.times(model, settings).used();
+    return computers < MIN_COMPUTERS ? 1 : 1 + FRACTION_PER_HELPER * (computers - 1);
   }
 
   /** Folds lose nothing when they are shared, and patience finds the epochs by itself. */

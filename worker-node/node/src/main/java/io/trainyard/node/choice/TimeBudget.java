@@ -67,7 +67,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
     RunSpec chosen = longest(standard, recipes.get(0), seconds);
     for (Recipe recipe : recipes.subList(1, recipes.size())) {
       RunSpec larger = longest(standard, recipe, seconds);
-      if (larger.hyperparameters().epochs() >= recipe.minEpochs()
+      if (effectiveEpochs(larger) >= recipe.minEpochs()
           && seconds(larger) <= seconds
           && isAllowed(larger)) {
         chosen = larger;
@@ -97,6 +97,12 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
 
   private long seconds(RunSpec run) {
     return time.seconds(run.model(), run.hyperparameters());
+  }
+
+  /** Recipes state their epochs for one computer, where no result is stale. */
+  private double effectiveEpochs(RunSpec run) {
+    Hyperparameters settings = run.hyperparameters();
+    return settings.epochs() / new SharedEpochs(data, time).factor(run.model(), settings);
   }
 
   /** An estimate deserves no more digits. */

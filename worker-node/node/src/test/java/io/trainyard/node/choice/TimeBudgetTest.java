@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,24 @@ class TimeBudgetTest {
 
     assertThat(parameters(shared, LIKE_CIFAR)).isGreaterThan(2 * parameters(alone, LIKE_CIFAR));
     assertThat(shared.hyperparameters().additional()).containsEntry("time", "10m");
+  }
+
+  @Test
+  void manyComputersGetAWiderNetworkOnlyWithTheEpochsThatMakeUpForStaleResults() {
+    cluster.free = new FreeComputers(Collections.nCopies(10, 2), 100);
+    RunSpec standard = run(null, "standard", LIKE_CIFAR);
+
+    List<RunSpec> wider =
+        IntStream.rangeClosed(1, 20)
+            .mapToObj(i -> run(null, 15 * i + "s", LIKE_CIFAR))
+            .filter(run -> parameters(run, LIKE_CIFAR) > parameters(standard, LIKE_CIFAR))
+            .toList();
+
+    assertThat(standard.hyperparameters().epochs()).isEqualTo(11);
+    assertThat(wider)
+        .map(run -> run.hyperparameters().epochs())
+        .isNotEmpty()
+        .allMatch(epochs -> epochs >= 11);
   }
 
   @Test
