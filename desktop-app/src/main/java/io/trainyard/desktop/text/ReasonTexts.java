@@ -92,6 +92,19 @@ public final class ReasonTexts {
     return RunFacts.choice(choice, texts.sentences());
   }
 
+  /** The expected epochs of a run with a time are outdated when it has ended. */
+  public static String notes(Translations texts, RunView run) {
+    ModelChoice choice = run.choice();
+    if (choice == null || !run.state().isTerminal()) {
+      return notes(texts, choice);
+    }
+    List<CodedReason> current =
+        choice.codedReasons().stream()
+            .filter(note -> !note.code().equals(SettingNote.TIMED.code()))
+            .toList();
+    return notes(texts, new ModelChoice(choice.reason(), current));
+  }
+
   /** What the master has chosen again for a clone, and which settings have no effect. */
   public static String notes(Translations texts, @Nullable ModelChoice choice) {
     return Stream.ofNullable(choice)

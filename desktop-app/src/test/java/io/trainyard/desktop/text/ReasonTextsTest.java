@@ -6,6 +6,8 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.Health.Dependency;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
@@ -26,6 +28,18 @@ class ReasonTextsTest {
     assertThat(ReasonTexts.of(GERMAN, cassandra(nodes, names)))
         .startsWith("1 von 2 Cassandra-Knoten antworten.")
         .endsWith("Ohne Antwort: 10.0.0.5.");
+  }
+
+  @Test
+  void expectsEpochsOnlyUntilARunWithATimeHasEnded() {
+    ModelChoice choice =
+        new ModelChoice(
+            "", List.of(SettingNote.TIMED.reason("30s", 37), SettingNote.MIRROR_KEPT.reason()));
+    RunView running = SampleRuns.run("a", RunState.RUNNING, run -> run.putPOJO("choice", choice));
+    RunView ended = SampleRuns.run("a", RunState.SUCCEEDED, run -> run.putPOJO("choice", choice));
+
+    assertThat(ReasonTexts.notes(ENGLISH, running)).contains("about 37", "mirrors");
+    assertThat(ReasonTexts.notes(ENGLISH, ended)).contains("mirrors").doesNotContain("37");
   }
 
   @Test

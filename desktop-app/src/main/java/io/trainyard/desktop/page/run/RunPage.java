@@ -230,7 +230,7 @@ public final class RunPage extends Page {
     network.show(now, viewModel.telemetry().get().network());
     views.show(before, now);
     chartNote.setText(now == null ? "" : chartNote(now));
-    settingNotes.setText(ReasonTexts.notes(texts, now == null ? null : now.choice()));
+    settingNotes.setText(now == null ? "" : ReasonTexts.notes(texts, now));
     failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions();
     if (now == null) {
