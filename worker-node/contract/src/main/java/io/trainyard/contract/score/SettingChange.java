@@ -33,6 +33,10 @@ public record SettingChange(String key, String before, String after) {
       // The earlier run may have stopped before its planned end.
       before.put(HyperparameterCatalog.EPOCHS.key(), String.valueOf(earlier.begunEpochs()));
     }
+    if (isTimed(earlier) && isTimed(later) && later.steering().isEmpty()) {
+      // Their epochs differ by chance, or follow from another change.
+      after.remove(HyperparameterCatalog.EPOCHS.key());
+    }
     if (Objects.equals(earlier.datasetId(), later.datasetId())) {
       after.remove("dataset");
     } else if (earlier.datasetId() != null && later.datasetId() != null) {
@@ -77,7 +81,7 @@ public record SettingChange(String key, String before, String after) {
         values.put(setting.key(), text(run.hyperparameters().get(setting, run.model())));
       }
     }
-    if (TimeText.secondsOf(run.hyperparameters()) > 0 && run.state().isTerminal()) {
+    if (isTimed(run) && run.state().isTerminal() && run.begunEpochs() > 0) {
       // With a time budget, the hyperparameter is only the expectation at the submission.
       values.put(HyperparameterCatalog.EPOCHS.key(), String.valueOf(run.begunEpochs()));
     }
@@ -91,6 +95,10 @@ public record SettingChange(String key, String before, String after) {
       }
     }
     return values;
+  }
+
+  private static boolean isTimed(RunView run) {
+    return TimeText.secondsOf(run.hyperparameters()) > 0;
   }
 
   private static String text(Object value) {

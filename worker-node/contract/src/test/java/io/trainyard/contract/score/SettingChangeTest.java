@@ -54,6 +54,14 @@ class SettingChangeTest {
   }
 
   @Test
+  void theEpochsOfTwoRunsWithATimeAreNoChange() throws IOException {
+    Consumer<ObjectNode> timed = json -> json.withObject("/hyperparameters").put("time", "5m");
+    RunView faster = run(timed.andThen(json -> json.withObject("/result").put("epochs", 14)));
+
+    assertThat(between(run(timed), faster)).isEmpty();
+  }
+
+  @Test
   void onlyAppliedSteeringCounts() throws IOException {
     List<Steering> steering =
         List.of(

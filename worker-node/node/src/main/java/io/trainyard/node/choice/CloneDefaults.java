@@ -107,7 +107,8 @@ public record CloneDefaults(
       return kept;
     }
     double fraction = timed.get(WARMUP_EPOCHS, parent.model()) / timed.epochs();
-    double epochs = Math.round(100 * fraction * kept.hyperparameters().epochs()) / 100.0;
+    double scaled = Math.round(100 * fraction * kept.hyperparameters().epochs()) / 100.0;
+    double epochs = Math.min(ConvnetDefaults.MAX_WARMUP_EPOCHS, scaled);
     return fraction == 0
         ? kept
         : kept.withHyperparameters(kept.hyperparameters().with(WARMUP_EPOCHS, epochs));
@@ -157,11 +158,18 @@ public record CloneDefaults(
         keys.remove(setting.key());
       }
     }
-    if (changes.additional().containsKey(TIME.key())) {
+    if (timeReplacesEpochs()) {
       keys.remove(EPOCHS.key());
     }
     boolean otherModel = kept.model() != parent.model();
     return GivenKeys.union(keys, GivenKeys.of(otherModel, changes.over(TaskRequest.DEFAULTS)));
+  }
+
+  /** The standard time keeps given epochs, unless a time has already replaced them. */
+  private boolean timeReplacesEpochs() {
+    return changes.additional().containsKey(TIME.key())
+        && (TimeText.secondsOf(parent.hyperparameters()) > 0
+            || !TimeText.in(changes.additional()).equals(TimeText.STANDARD));
   }
 
   private static List<CodedReason> differences(RunSpec kept, RunSpec clone) {

@@ -33,7 +33,7 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
   private static final double EPOCHS_POWER = 0.52;
   private static final int MIN_EPOCHS = 4;
   private static final int MAX_EPOCHS = 30;
-  private static final int MAX_WARMUP_EPOCHS = 10;
+  static final int MAX_WARMUP_EPOCHS = 10;
 
   private static final double RATE = 0.007;
 

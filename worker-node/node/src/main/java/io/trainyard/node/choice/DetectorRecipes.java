@@ -63,6 +63,8 @@ record DetectorRecipes(TrainingData data, GivenSettings given) {
     } else if (given.has(RESOLUTION)) {
       // The trials of a search share one batch size.
       return withBatch(usual(), DetectorMemory.SMALL_BATCH);
+    } else if (variesMemory() && storedSide() > BoxLabel.MAX_SIDE) {
+      return scaledForTrials();
     } else if (storedSide() <= Tiles.MAX_TILE_SIDE || variesMemory()) {
       return withFittingBatch(usual());
     }
@@ -78,7 +80,7 @@ record DetectorRecipes(TrainingData data, GivenSettings given) {
     if (given.values().get(UNITS.key()) instanceof List<?> units) {
       usual = usual.with(UNITS, UNITS.fromJson(units));
     }
-    if (given.has(LAYERS) && !given.ofTrials()) {
+    if (given.has(LAYERS) && !given.variesLayers()) {
       usual = usual.with(LAYERS, given.textOr(LAYERS, LayerText.AUTO));
     }
     return given.values().get(BATCH_SIZE.key()) instanceof Integer batch
@@ -88,9 +90,17 @@ record DetectorRecipes(TrainingData data, GivenSettings given) {
 
   /** Tiles that fit one trial of such a search could be too large for another. */
   private boolean variesMemory() {
-    return given.ofTrials()
-        && Stream.of(BATCH_SIZE, UNITS, LAYERS)
-            .anyMatch(setting -> given.values().get(setting.key()) instanceof String);
+    return given.variesLayers()
+        || (given.ofTrials()
+            && Stream.of(BATCH_SIZE, UNITS)
+                .anyMatch(setting -> given.values().get(setting.key()) instanceof String));
+  }
+
+  /** Leaves room for large heads, or for any batch, if a picture is too large for one piece. */
+  private Hyperparameters scaledForTrials() {
+    return given.has(BATCH_SIZE)
+        ? at(WITHOUT_TILES)
+        : withBatch(at(BoxLabel.MAX_SIDE), DetectorMemory.SMALL_BATCH);
   }
 
   /** Says that a recipe has tiles, and how to do without them. */

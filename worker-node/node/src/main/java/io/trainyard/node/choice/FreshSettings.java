@@ -11,10 +11,12 @@ import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 import static io.trainyard.contract.run.HyperparameterCatalog.PATIENCE;
 import static io.trainyard.contract.run.HyperparameterCatalog.RECIPE;
 import static io.trainyard.contract.run.HyperparameterCatalog.SEED;
+import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -35,8 +37,8 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
           .map(HyperparameterDefinition::key)
           .toList();
 
-  /** Runs without a record have at most this export format, so nobody gave a later setting. */
-  private static final int UNRECORDED = 6;
+  /** A run that lacks a setting of a later export format may be older than that setting. */
+  private static final int LAST_FORMAT_WITHOUT_RECORDS = 6;
 
   /** Keeps the method, the seed and the given settings of a run, and chooses the others. */
   RunSpec complete(RunSpec run, List<String> given) {
@@ -81,17 +83,27 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
 
   /** For a run without a record, a setting counts as given unless Trainyard would choose it. */
   List<String> inferGiven(RunSpec run) {
-    List<String> model = run.choice() == null ? List.of(GivenKeys.MODEL) : List.of();
-    List<String> leading =
+    List<String> certain =
         GivenKeys.union(
-            model,
-            GivenKeys.differing(run, complete(run, model)).stream()
-                .filter(LEADING::contains)
-                .toList());
-    List<String> others =
-        GivenKeys.differing(run, complete(run, leading)).stream()
-            .filter(key -> HyperparameterCatalog.find(key).orElseThrow().since() <= UNRECORDED)
-            .toList();
-    return GivenKeys.union(leading, others);
+            run.choice() == null ? List.of(GivenKeys.MODEL) : List.of(),
+            isTimed(run) ? List.of(TIME.key()) : List.of());
+    List<String> leading =
+        GivenKeys.union(certain, unusual(run, certain).filter(LEADING::contains).toList());
+    return GivenKeys.union(leading, unusual(run, leading).toList());
+  }
+
+  /** Returns the settings that Trainyard would not choose beside the given ones. */
+  private Stream<String> unusual(RunSpec run, List<String> given) {
+    return GivenKeys.differing(run, complete(run, given)).stream()
+        .filter(key -> !(isTimed(run) && key.equals(EPOCHS.key())))
+        .filter(
+            key ->
+                run.hyperparameters().additional().containsKey(key)
+                    || HyperparameterCatalog.find(key).orElseThrow().since()
+                        <= LAST_FORMAT_WITHOUT_RECORDS);
+  }
+
+  private static boolean isTimed(RunSpec run) {
+    return TimeText.secondsOf(run.hyperparameters()) > 0;
   }
 }

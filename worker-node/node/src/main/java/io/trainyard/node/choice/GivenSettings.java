@@ -127,6 +127,10 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
         .findFirst();
   }
 
+  boolean variesLayers() {
+    return ofTrials && textOr(HyperparameterCatalog.LAYERS, "").contains("/");
+  }
+
   boolean hasRecipe() {
     return values.containsKey(HyperparameterCatalog.RECIPE.key());
   }

@@ -12,6 +12,7 @@ import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
@@ -179,6 +180,37 @@ class DetectorRecipesTest {
 
     check(data, forSides.with(RESOLUTION, 896L));
     check(data, new Hyperparameters(1, 32, 0.01, 1, forBatches.additional()));
+  }
+
+  @Test
+  void aSearchOfHeadsOrBatchesFitsTheLargestPictures() {
+    TrainingData data = boxes(1260, 3);
+
+    Hyperparameters common = ofTrials(Map.of("units", "64,64/128,128,128"), data);
+
+    check(data, common.with(HyperparameterCatalog.UNITS, List.of(64, 64)));
+    check(data, common.with(HyperparameterCatalog.UNITS, List.of(128, 128, 128)));
+    Hyperparameters forBatches = ofTrials(Map.of("batchSize", "8,32"), data);
+    check(data, new Hyperparameters(1, 32, 0.01, 1, forBatches.additional()));
+  }
+
+  @Test
+  void aSearchWithFixedLayersKeepsTheTiles() {
+    TaskRequest common = TaskRequest.DEFAULTS.withAdditional(Map.of("layers", "conv 64, relu"));
+    GivenSettings given = GivenSettings.ofTrials(common, Map.of("learningRate", "0.01,0.02"));
+
+    assertThat(resolution(boxes(672, 3).defaults(ModelType.MLP, given))).isEqualTo(672);
+    assertThat(resolution(ofTrials(Map.of("layers", "conv 8/conv 64"), boxes(672, 3)))).isZero();
+  }
+
+  @Test
+  void aCloneOfATrialKeepsItsResolution() throws IOException {
+    TrainingData data = boxes(448, 3);
+    RunSpec trial = complete(TaskRequest.DEFAULTS.withAdditional(Map.of("resolution", 896)), data);
+
+    RunSpec clone = cloneOf(trial, null, Map.of("optimizer", "adamw"), data);
+
+    assertThat(resolution(clone.hyperparameters())).isEqualTo(896);
   }
 
   @ParameterizedTest

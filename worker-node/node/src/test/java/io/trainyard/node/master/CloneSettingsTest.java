@@ -302,6 +302,27 @@ class CloneSettingsTest {
         .containsEntry("layers", settings(timed).additional().get("layers"));
     assertThat(settings(cloneOf(given, "{'epochs':3}")).additional())
         .containsEntry("warmupEpochs", 2.0);
+    assertThat(settings(cloneOf(timed, "{'epochs':1000}")).additional())
+        .containsEntry("warmupEpochs", 10.0);
+  }
+
+  @Test
+  void theStandardTimeKeepsGivenEpochs() throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges','epochs':3}");
+
+    Run clone = cloneOf(parent, "{'time':'standard'}");
+
+    assertThat(settings(clone)).isEqualTo(settings(parent));
+    assertThat(String.valueOf(clone.spec().choice())).doesNotContain("Warning");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'time':'30m'", "'adamwFactor':2", "'mirrorAveraging':false"})
+  void anImportedRunKeepsItsNewerSettingsOnOtherData(String given) throws IOException {
+    Run imported = released(submit(CNN, "{'dataset':'badges'," + given + "}").spec());
+
+    assertThat(settings(cloneOf(imported, "{'dataset':'flags'}")))
+        .isEqualTo(settings(submit(CNN, "{'dataset':'flags'," + given + "}")));
   }
 
   private static Hyperparameters withoutMirroring(Run run) {
