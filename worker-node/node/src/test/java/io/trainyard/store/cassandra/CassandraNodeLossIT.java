@@ -18,6 +18,7 @@ import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.cassandra.session.CassandraSession;
+import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
 import io.trainyard.store.cassandra.session.TableCreationWaiter;
 import io.trainyard.store.table.RunHistory;
 import io.trainyard.store.testing.CassandraTables;
@@ -118,6 +119,7 @@ class CassandraNodeLossIT {
   @Tag("release")
   void keepsWorkingWhenANodeFreezes() {
     BlobRecord before = store.put(BlobKind.MODEL, noise(2), Map.of());
+    assertThat(before.underReplicated()).isFalse();
 
     pair.freezeSecond();
     try {
@@ -239,14 +241,21 @@ class CassandraNodeLossIT {
             own,
             System::nanoTime);
     await()
+        .ignoreExceptionsInstanceOf(TrainyardException.class)
         .untilAsserted(
             () -> {
               restarted.tick();
-              assertThat(session.isDegraded()).isFalse();
+              // The gauge alone proves nothing: it is also zero until a tick has read the marks.
+              assertThat(new RepairMarks(session).list())
+                  .isEqualTo(new QuorumResult<>(List.of(), /* quorum= */ true));
               assertThat(own.get(StoreMetrics.UNDER_REPLICATED).gauge().value()).isZero();
             });
-    missingReplicaRepair.tick();
-    assertThat(waiting()).isZero();
+    await()
+        .untilAsserted(
+            () -> {
+              missingReplicaRepair.tick();
+              assertThat(waiting()).isZero();
+            });
     String id = Checksums.sha256(noise(seed));
     assertThat(store.find(id).orElseThrow().underReplicated()).isFalse();
     CassandraReadiness.awaitBothNodes(session);
