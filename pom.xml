@@ -400,6 +400,29 @@
       <properties>
         <test.os>-XX:+UseTransparentHugePages</test.os>
       </properties>
+      <!-- Without a locale, Java can name files only in ASCII. The start script sets one for the program. -->
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <environmentVariables>
+                  <LC_ALL>C.UTF-8</LC_ALL>
+                </environmentVariables>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <environmentVariables>
+                  <LC_ALL>C.UTF-8</LC_ALL>
+                </environmentVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- Packages with a Java of their own, and what they are made of: installer/README.md. -->
