@@ -6,7 +6,7 @@
 
   <groupId>io.trainyard</groupId>
   <artifactId>trainyard</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Trainyard</name>
   <description>Distributed training of neural networks, watched and steered live.</description>

@@ -8,4 +8,4 @@ images:
   # The image that you have built and pushed.
   - name: trainyard/node
     newName: registry.example/trainyard/node
-    newTag: 0.7.0
+    newTag: 0.8.0
