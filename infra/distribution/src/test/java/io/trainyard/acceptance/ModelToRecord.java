@@ -44,7 +44,8 @@ enum ModelToRecord {
   /** Its network has no hidden dense layer, so 0.6.0 ignored the dropout. */
   LAYERS(
       "cnn --layers conv=4,batchnorm,relu,residual(conv=4,relu),globalavgpool --optimizer muon"
-          + " --schedule linear --label-smoothing 0.1 --clip-norm 1 --dropout 0.3 --epochs 10");
+          + " --schedule linear --label-smoothing 0.1 --clip-norm 1 --dropout 0.3 --epochs 10"),
+  MIRRORED("cnn --filters 4 --units 8 --optimizer muon --adamw-factor 2 --mirror --epochs 10");
 
   private static final List<String> TOWNS = List.of("Köln", "Lyon", "Porto", "");
   private static final List<String> THINGS = List.of("film", "café", "hotel", "book", "trip");
@@ -65,14 +66,14 @@ enum ModelToRecord {
   /** Writes into an empty folder, and returns the path for {@code trainyard train}. */
   Path writeData(Path folder, Random random) throws IOException {
     return switch (this) {
-      case PICTURES, EXACT, LAYERS -> writePictures(folder, random);
+      case PICTURES, EXACT, LAYERS, MIRRORED -> writePictures(folder, random);
       case SOUNDS -> writeClips(folder, random);
       default -> Files.writeString(folder.resolve("data.csv"), table(120, random));
     };
   }
 
   String contentType() {
-    return List.of(PICTURES, EXACT, LAYERS, SOUNDS).contains(this)
+    return List.of(PICTURES, EXACT, LAYERS, MIRRORED, SOUNDS).contains(this)
         ? "application/json"
         : "text/csv";
   }
@@ -90,7 +91,7 @@ enum ModelToRecord {
       case SOUNDS -> Json.text(Map.of("items", List.of(clip(0.3, random), clip(2.9, random))));
       case TEXTS -> table(8, random) + "Zwölf Boxkämpfer jagen Viktor quer über den Deich,happy\n";
       case RECORDINGS -> table(4, random) + lines(32, t -> "99," + t + ",500,-" + t + "00,slow");
-      case PICTURES, EXACT, LAYERS -> {
+      case PICTURES, EXACT, LAYERS, MIRRORED -> {
         List<byte[]> pictures =
             List.of(picture(0, 12, random), picture(1, 30, random), picture(2, 12, random));
         yield Json.text(Map.of("pictures", pictures));
@@ -111,7 +112,7 @@ enum ModelToRecord {
       case NUMBER, TREES -> "town,area,price\n" + lines(items, i -> house(random));
       case TEXTS -> "review,mood\n" + lines(items, i -> review(i, random));
       case RECORDINGS -> "id,time,x,y,label\n" + lines(items / 2 * 32, i -> step(i, random));
-      case PICTURES, EXACT, LAYERS, SOUNDS ->
+      case PICTURES, EXACT, LAYERS, MIRRORED, SOUNDS ->
           throw new IllegalStateException(this + " are no table");
     };
   }

@@ -3,11 +3,13 @@ package io.trainyard.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,7 @@ class RecordedHomesIT {
             : TestCluster.start(SETTINGS, "--workers", "1")) {
       List<RecordedAnswer> answers = fill(cluster, new ModelRecorder(cluster, version, folder));
       answers.addAll(addBoxes(cluster));
+      answers.addAll(addScript(cluster));
       Path data = cluster.dataFolder();
       cluster.succeed("down");
       new RecordedHome(version, mode).write(data, answers);
@@ -84,5 +87,38 @@ class RecordedHomesIT {
     return List.of(
         RecordedAnswer.get(cluster, dataset),
         RecordedAnswer.get(cluster, dataset + "/samples?split=training&item=0&item=4"));
+  }
+
+  /** A queued script with points, output and a file. */
+  private List<RecordedAnswer> addScript(TestCluster cluster) throws IOException {
+    Path script = Files.createDirectory(folder.resolve("script"));
+    Files.writeString(
+        script.resolve("train.py"),
+        """
+        import pathlib, trainyard
+        with trainyard.init(config={"lr": 0.1}) as run:
+            for step in range(20):
+                run.log({"loss": 1 / (1 + step)}, step=step)
+        print("trained")
+        pathlib.Path("model.json").write_text('{"weight": 3}')
+        """);
+    cluster.succeed("scripts", "allow", "host", "--yes");
+    String program =
+        System.getProperty("test.program", Path.of("target/trainyard/bin/trainyard").toString());
+    List<String> command =
+        List.of(
+            Path.of(program).toAbsolutePath().toString(),
+            "run",
+            "--queue",
+            "--json",
+            "python",
+            "train.py");
+    ShellCommand.Result result =
+        ShellCommand.run(script, Map.of("TRAINYARD_HOME", cluster.home().toString()), command);
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    String run = "/api/v1/runs/" + result.lastJson().required("runId").asText();
+    return Stream.of("", "/series", "/logs", "/file?name=model.json")
+        .map(part -> RecordedAnswer.get(cluster, run + part))
+        .toList();
   }
 }
