@@ -2,6 +2,7 @@ package io.trainyard.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.DataFormat;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
@@ -24,6 +25,14 @@ class VersionTest {
       assertThat(releases.map(folder -> Version.parse(folder.getFileName().toString())))
           .isNotEmpty()
           .allSatisfy(release -> assertThat(release).isLessThan(own));
+    }
+  }
+
+  @Test
+  void everyReleaseRefusesTheDataOfThisVersion() throws IOException {
+    try (Stream<Path> releases =
+        Files.list(ROOT.resolve("infra/distribution/src/test/resources/released"))) {
+      assertThat(releases).hasSize(DataFormat.CURRENT - 1);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.storage;
 
+import io.trainyard.contract.codec.DataFormat;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.download.Download;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record Backup(TrainyardHome home) {
   static final String MANIFEST = "trainyard-backup.json";
 
-  static final int FORMAT = 1;
+  static final int FORMAT = DataFormat.CURRENT;
 
   /**
    * The entries of the home that a backup contains. The user's own files, the access token and the

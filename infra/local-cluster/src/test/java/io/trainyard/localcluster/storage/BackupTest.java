@@ -106,7 +106,7 @@ class BackupTest {
     "1, box-embedded/../../outside, foreign file",
     "1, box-embedded\\..\\..\\outside, foreign file",
     "1, bin/redis-server, foreign file",
-    "2, desktop.json, newer version",
+    "99, desktop.json, newer version",
     "1, box-embedded/x, larger than it says"
   })
   void refusesWhatItHasNotWritten(int format, String entry, String why) throws IOException {

@@ -48,6 +48,7 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
   /** How long new nodes may take to agree on the schema. */
   private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(20);
 
+  private static final CqlIdentifier COMMENT = CqlIdentifier.fromInternal("comment");
   private static final int REPAIR_TRIES = 3;
 
   private static final Pattern TABLE = Pattern.compile("CREATE TABLE (\\w+) ([^;]+);");
@@ -65,6 +66,7 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
   /** Creates missing tables, and then waits until every node that keeps copies knows them. */
   public void create(TableCreationWaiter tableListener) {
     checkFormat();
+    markFormat();
     upgradeBlobCompaction();
     if (!missingTables().isEmpty()) {
       createMissing(tableListener);
@@ -117,6 +119,21 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
         .execute(SimpleStatement.newInstance(question, KEYSPACE).setNode(node))
         .forEach(row -> missing.remove(row.getString(0)));
     return missing;
+  }
+
+  /** One table is enough to make an older version refuse, and each change takes a second. */
+  private void markFormat() {
+    session
+        .getMetadata()
+        .getKeyspace(KEYSPACE)
+        .flatMap(keyspace -> keyspace.getTable("blobs"))
+        .filter(table -> !TableFormat.COMMENT.equals(table.getOptions().get(COMMENT)))
+        .ifPresent(
+            table ->
+                session.execute(
+                    ddlStatement(
+                        "ALTER TABLE %s.blobs WITH comment = '%s'"
+                            .formatted(KEYSPACE, TableFormat.COMMENT))));
   }
 
   /** The table also works without the change, so a failure does not stop the master. */
@@ -213,9 +230,7 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
                     .getTables()
                     .forEach(
                         (name, table) ->
-                            TableFormat.check(
-                                name.asInternal(),
-                                table.getOptions().get(CqlIdentifier.fromInternal("comment")))));
+                            TableFormat.check(name.asInternal(), table.getOptions().get(COMMENT))));
   }
 
   public List<String> missingTables() {

@@ -1,5 +1,6 @@
 package io.trainyard.store.cassandra;
 
+import io.trainyard.contract.codec.DataFormat;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.regex.Matcher;
@@ -8,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The format version of the tables, stated in their comments; without a comment it is 1. */
 final class TableFormat {
-  /** Increase this if older nodes would misread a table, and alter the existing tables. */
-  static final int FORMAT = 1;
+  static final int FORMAT = DataFormat.CURRENT;
 
   private static final String COMMENT_PREFIX = "trainyard format ";
   private static final Pattern COMMENT_PATTERN = Pattern.compile(COMMENT_PREFIX + "(\\d{1,9})");

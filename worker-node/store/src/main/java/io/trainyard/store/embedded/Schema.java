@@ -1,5 +1,6 @@
 package io.trainyard.store.embedded;
 
+import io.trainyard.contract.codec.DataFormat;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.Resources;
@@ -14,7 +15,7 @@ import java.util.Objects;
 /** Creates the tables of the database, and refuses those of a newer version. */
 final class Schema {
   /** Kept in SQLite's {@code user_version}; 0 is a file without tables. */
-  static final int FORMAT = 1;
+  static final int FORMAT = DataFormat.CURRENT;
 
   private Schema() {}
 
@@ -64,6 +65,9 @@ final class Schema {
     } else {
       // A copy is a single file until it becomes the database.
       sql.script("PRAGMA journal_mode = WAL");
+      if (format < FORMAT) {
+        sql.script("PRAGMA user_version = " + FORMAT);
+      }
     }
   }
 }

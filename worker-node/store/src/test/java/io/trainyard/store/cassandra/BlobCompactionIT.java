@@ -54,6 +54,19 @@ class BlobCompactionIT {
   }
 
   @Test
+  void theMasterMarksTheTablesOfAnEarlierVersionSoThatItRefusesThem() {
+    CassandraTables.execute(
+        session, "ALTER TABLE trainyard.blobs WITH comment = 'trainyard format 1'");
+
+    session.createSchema();
+
+    String comment = "SELECT comment FROM system_schema.tables WHERE keyspace_name = 'trainyard'";
+    assertThat(session.driver().execute(comment))
+        .extracting(row -> row.getString(0))
+        .containsOnly(TableFormat.COMMENT);
+  }
+
+  @Test
   void theMasterKeepsTheCompactionThatAnOperatorHasChosen() {
     BlobPartsOptions.set(
         session, "compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': 8}");

@@ -8,10 +8,11 @@ import org.junit.jupiter.api.Test;
 class TableFormatTest {
   @Test
   void rejectsATableWithANewerFormat() {
-    assertThatThrownBy(() -> TableFormat.check("blobs", "trainyard format 2"))
+    assertThatThrownBy(() -> TableFormat.check("blobs", "trainyard format 99"))
         .hasMessage(
-            "UPGRADE NEEDED: table blobs in Cassandra has format 2, this node reads up to format"
-                + " 1.");
+            "UPGRADE NEEDED: table blobs in Cassandra has format 99, this node reads up to format "
+                + TableFormat.FORMAT
+                + ".");
   }
 
   @Test

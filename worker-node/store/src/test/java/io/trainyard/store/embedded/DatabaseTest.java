@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.codec.DataFormat;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.embedded.Database.Durability;
@@ -64,14 +65,25 @@ class DatabaseTest {
   @Test
   void refusesANewerFormatAndLeavesItAsItIs() throws IOException {
     try (Database database = Database.open(folder)) {
-      database.change(Durability.AT_ONCE, sql -> sql.script("PRAGMA user_version = 2"));
+      database.change(Durability.AT_ONCE, sql -> sql.script("PRAGMA user_version = 99"));
     }
     byte[] before = Files.readAllBytes(folder.resolve("trainyard.db"));
 
     assertThatThrownBy(() -> open(folder))
         .hasMessageStartingWith("UPGRADE NEEDED")
-        .hasMessageContaining("format 2, this one reads 1");
+        .hasMessageContaining("format 99, this one reads " + Schema.FORMAT);
     assertThat(folder.resolve("trainyard.db")).hasBinaryContent(before);
+  }
+
+  @Test
+  void marksAnOlderFileSoThatOlderVersionsRefuseIt() throws Exception {
+    try (Database database = Database.open(folder)) {
+      database.change(Durability.AT_ONCE, sql -> sql.script("PRAGMA user_version = 1"));
+    }
+
+    try (Sql sql = Schema.open(folder.resolve("trainyard.db"))) {
+      assertThat(sql.number("PRAGMA user_version")).isEqualTo(DataFormat.CURRENT);
+    }
   }
 
   @Test
