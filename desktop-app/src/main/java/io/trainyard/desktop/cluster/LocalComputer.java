@@ -1,12 +1,14 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.contract.download.Download;
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.compose.ComposeFolder;
 import io.trainyard.localcluster.compose.ComposeTool;
 import io.trainyard.localcluster.control.Downtime;
+import io.trainyard.localcluster.control.RunningScripts;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.join.ComposeSharing;
@@ -93,14 +95,20 @@ public record LocalComputer(
   }
 
   public SupervisorOptions limit(ThreadLimit limit) throws IOException, InterruptedException {
-    return whileStopped(home.active(), () -> limit.saveIn(home.active())).withThreads(limit);
+    LockFile noScripts = new RunningScripts(home.active()).requireNone();
+    try (noScripts) {
+      return whileStopped(home.active(), () -> limit.saveIn(home.active())).withThreads(limit);
+    }
   }
 
   public SupervisorOptions backUp(Path file, Instant now, Download.Progress progress)
       throws IOException, InterruptedException {
     new Backup(home).check(file);
     Job job = new Backup(home).job(file, now, progress, notes);
-    return inDowntime(home, downtime -> downtime.run(job));
+    LockFile noScripts = new RunningScripts(home).requireNone();
+    try (noScripts) {
+      return inDowntime(home, downtime -> downtime.run(job));
+    }
   }
 
   /** Restores a backup. {@code former} receives the folder that keeps the former data. */

@@ -42,6 +42,7 @@ public final class SampleScripts {
             new ScriptSummary(
                 1_200, new TreeMap<>(Map.of("loss", 0.25, "val/acc", 0.875)), "loss", List.of()),
             List.of(),
+            null,
             null);
     return SampleRuns.run(
         id,

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.internal.queue.ScriptPermission;
+import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -108,16 +110,14 @@ class QueuedScriptIT {
     ShellCommand.Result again = here("retry", "last");
 
     assertThat(first.exitCode()).as(first.err()).isEqualTo(3);
-    assertThat(first.err()).contains("Left out, as keys: .env");
+    assertThat(first.err())
+        .contains("Left out, as keys: .env", "Fetching the data", "readable files are: link");
     assertThat(first.out())
-        .contains(
-            "a photo\na photo",
-            "CUDA_VISIBLE_DEVICES=0,1",
-            "Fetching the data",
-            "readable files are: link")
-        .doesNotContain(".env", "TRAINYARD_TOKEN", "TRAINYARD_HOME");
+        .contains("a photo\na photo", "CUDA_VISIBLE_DEVICES=0,1")
+        .doesNotContain("trainyard: ", ".env", "TRAINYARD_TOKEN", "TRAINYARD_HOME");
     assertThat(again.exitCode()).as(again.err()).isEqualTo(3);
-    assertThat(again.out()).contains("a photo").doesNotContain("Fetching the data");
+    assertThat(again.out()).contains("a photo");
+    assertThat(again.err()).doesNotContain("Fetching the data");
     assertThat(folder.resolve("result.txt")).hasContent("mine");
     RunView run = last();
     assertThat(folder.resolve("trainyard-results/" + run.runId() + "/result.txt"))
@@ -186,6 +186,80 @@ class QueuedScriptIT {
     assertThat(ended.reason()).contains("was lost while it ran the script");
     assertThat(ended.attempt()).isEqualTo(1);
     await().until(() -> !grandchild.isAlive());
+    await().untilAsserted(() -> assertThat(filesOf(run)).containsExactly("saved"));
+  }
+
+  @Test
+  void downNamesAScriptAndKeepsWhatItSavesThen() throws IOException {
+    // The save takes longer than a cancel would allow.
+    String run =
+        begin(
+            "trap 'sleep 5; echo 2 > last.pt; exit' TERM; echo 1 > first.pt; echo ready; sleep 600 & wait");
+    awaitLine(run, "ready");
+
+    ShellCommand.Result down = cluster.succeed("down");
+    restart();
+
+    assertThat(down.out()).contains("30 s to save", run);
+    assertThat(find(run).reason()).contains("was shut down");
+    assertThat(filesOf(run)).containsExactly("first.pt", "last.pt");
+    assertThat(cluster.home().resolve("script-files").resolve(run)).doesNotExist();
+  }
+
+  @Test
+  void aBackupWaitsForTheRunningScriptAndHoldsTheNextBack() throws Exception {
+    String run = begin("echo ready; until [ -e go ]; do sleep 0.1; done");
+    awaitLine(run, "ready");
+    String zip = folder.resolve("backup.zip").toString();
+    CompletableFuture<ShellCommand.Result> backup =
+        CompletableFuture.supplyAsync(() -> cluster.trainyard("backup", zip));
+    ScriptWorkspaces workspaces = ScriptWorkspaces.of(cluster.home());
+    await().until(() -> workspaces.obstacle().isPresent());
+    String next = begin("true");
+    await().until(() -> String.valueOf(find(next).reason()).contains("make a backup"));
+
+    Files.createFile(workspaces.of(run).script().resolve("go"));
+
+    assertThat(backup.get().exitCode()).as(backup.get().err()).isZero();
+    restart();
+    assertThat(backup.get().out()).contains("Waiting until these scripts have ended", run);
+    assertThat(find(run).state()).isEqualTo(RunState.SUCCEEDED);
+    assertThat(awaitEnd(next).state()).isEqualTo(RunState.SUCCEEDED);
+  }
+
+  @Test
+  void theRunSaysWhereItsUnsentFilesAreAndTheOwnerCanDeleteThem() throws IOException {
+    String run = begin("echo 1 > model.pt; echo KEY=1 > .env");
+    awaitEnd(run);
+    Path left = ScriptWorkspaces.of(cluster.home()).of(run).script();
+
+    assertThat(filesOf(run)).containsExactly("model.pt");
+    assertThat(here("files", run).err()).contains("One file", left + ": .env");
+    await()
+        .untilAsserted(
+            () -> assertThat(here("scripts", "files").out()).containsPattern(run + ".*stays here"));
+    assertThat(here("scripts", "delete", run).exitCode()).isNotZero();
+    assertThat(left.resolve(".env")).hasContent("KEY=1");
+    assertThat(here("scripts", "delete", run, "--yes").exitCode()).isZero();
+    assertThat(left).doesNotExist();
+  }
+
+  private static void restart() throws IOException {
+    cluster.succeed("start");
+    host = TeamMember.host(cluster);
+  }
+
+  private static List<String> filesOf(String run) {
+    return Objects.requireNonNull(find(run).script()).files().stream()
+        .map(ScriptFile::name)
+        .toList();
+  }
+
+  private String begin(String script) throws IOException {
+    return host.client()
+        .scripts()
+        .begin(request(host, script), UUID.randomUUID().toString())
+        .runId();
   }
 
   @Test
@@ -203,8 +277,9 @@ class QueuedScriptIT {
     ShellCommand.Result second = queue("--", "python", "train.py");
 
     assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
-    assertThat(first.out()).contains("Successfully installed helper-1\n");
-    assertThat(second.out()).doesNotContain("Making an environment");
+    assertThat(first.err()).contains("Successfully installed helper-1\n");
+    assertThat(first.out()).isEmpty();
+    assertThat(second.err()).doesNotContain("Making an environment");
     assertThat(Objects.requireNonNull(last().script()).summary().latest())
         .containsEntry("loss", 0.5);
 
@@ -216,8 +291,7 @@ class QueuedScriptIT {
   }
 
   private String startWithGrandchild() throws IOException {
-    ScriptRequest request = request(host, "echo 1 > saved; sh -c 'sleep 600 & echo pid $!; wait'");
-    return host.client().scripts().begin(request, UUID.randomUUID().toString()).runId();
+    return begin("echo 1 > saved; sh -c 'sleep 600 & echo pid $!; wait'");
   }
 
   private static ProcessHandle grandchildOf(String run) {

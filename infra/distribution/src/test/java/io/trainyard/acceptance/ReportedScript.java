@@ -33,11 +33,12 @@ record ReportedScript(ScriptsClient scripts, String id) {
         List.of(
             new ScriptPoint(0, 0, Map.of("loss", 2.5)),
             new ScriptPoint(1, 0, Map.of("loss", 0.5, "=val/Top1", Double.NaN)));
-    ScriptOutput output = new ScriptOutput(1, System.currentTimeMillis(), List.of("epoch 1"));
+    ScriptOutput output = new ScriptOutput(1, System.currentTimeMillis(), List.of("epoch 1"), null);
     scripts.report(
         id,
         new ScriptReport(
-            List.of(new ScriptBatch(1, points, output, Map.of("lr", rate), null, null, null))));
+            List.of(new ScriptBatch(1, points, output, Map.of("lr", rate), null, null, null)),
+            null));
   }
 
   String end(RunState state) {

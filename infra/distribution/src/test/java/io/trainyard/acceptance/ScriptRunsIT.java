@@ -110,7 +110,7 @@ class ScriptRunsIT {
     String path = "/api/v1/runs/" + script.id() + "/batches";
     Map<String, Object> nameless = Map.of("iteration", 1, "layers", List.of(Map.of("gradient", 1)));
     ScriptOutput large =
-        new ScriptOutput(2, 0, List.of("x".repeat(2 * ScriptLimits.MAX_BATCH_BYTES)));
+        new ScriptOutput(2, 0, List.of("x".repeat(2 * ScriptLimits.MAX_BATCH_BYTES)), null);
 
     assertThat(
             cluster

@@ -1,5 +1,6 @@
 package io.trainyard.node;
 
+import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.ProcessMemory;
@@ -126,7 +127,9 @@ final class WorkerNode {
       NodeConfig config, NodeInfrastructure shared, ScriptOffers offers) {
     return new ScriptResources(
         config.nodeId(),
+        config.computer().orElse(config.nodeId()),
         config.home().resolve("cache").resolve("scripts"),
+        ScriptWorkspaces.of(config.home()),
         offers,
         shared.blobs()::copyTo,
         runId ->

@@ -177,7 +177,7 @@ final class RunViews extends VBox implements AutoCloseable {
         .forEach(tab -> Nodes.setShown(tab, script == null));
     Nodes.setShown(filesTab, script != null);
     if (script != null) {
-      kept.show(script.files());
+      kept.show(script);
     }
     trainingTab.setDisable(!known);
     networkTab.setDisable(!known);

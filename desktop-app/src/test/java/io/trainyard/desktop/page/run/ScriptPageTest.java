@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.UnsentFiles;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleScripts;
@@ -26,6 +27,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
@@ -120,6 +122,23 @@ class ScriptPageTest {
     assertThat(onPage(SampleScripts.run("s", RunState.RUNNING), "#run-training", page -> {}))
         .contains("The rate is too high.")
         .doesNotContain("Change it in this run", "Start a new run with this change");
+  }
+
+  @Test
+  void saysWhereTheFilesAreThatTheRunLacks() throws Exception {
+    UnsentFiles unsent =
+        new UnsentFiles("lab", "/scripts/s", 3, 3_000_000, List.of("last.pt", ".env"));
+    RunView run =
+        SampleScripts.run(
+            "s", RunState.SUCCEEDED, json -> json.withObject("/script").putPOJO("unsent", unsent));
+
+    onPage(
+        run,
+        "#run-files",
+        page ->
+            assertThat(((Label) page.lookup("#unsent-files")).getText())
+                .startsWith("3 files with 3")
+                .endsWith("stayed on lab, in /scripts/s: last.pt, .env and 1 more"));
   }
 
   @Test

@@ -128,7 +128,7 @@ class ComputersCardTest {
         3,
         90,
         name.equals("desk")
-            ? new ScriptOffer(List.of("alice", "bob"), List.of(gpu("a"), gpu("b")))
+            ? new ScriptOffer(List.of("alice", "bob"), List.of(gpu("a"), gpu("b")), null)
             : null);
   }
 

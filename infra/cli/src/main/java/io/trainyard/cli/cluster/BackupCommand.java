@@ -3,6 +3,8 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.internal.file.LockFile;
+import io.trainyard.localcluster.control.RunningScripts;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.Backup;
 import io.trainyard.localcluster.storage.Job;
@@ -35,6 +37,13 @@ public final class BackupCommand extends ProcessCommand {
     if (Files.exists(file) && !force) {
       throw new UsageException(file + " exists; --force replaces it.");
     }
+    LockFile noScripts = new RunningScripts(home).awaitEnd(console::print);
+    try (noScripts) {
+      return write(backup, home);
+    }
+  }
+
+  private int write(Backup backup, TrainyardHome home) throws IOException, InterruptedException {
     console.print(
         "Backing up " + QuantityFormat.bytes(backup.bytes()) + ", before compression ...");
     Job job = backup.job(file, Instant.now(), JobRunner.progress(console), console::print);

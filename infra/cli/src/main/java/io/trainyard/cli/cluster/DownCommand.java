@@ -8,6 +8,7 @@ import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.DowntimeFile;
 import io.trainyard.localcluster.control.InterruptedWork;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
+import io.trainyard.localcluster.control.RunningScripts;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -136,6 +137,7 @@ public final class DownCommand extends ProcessCommand {
         Files.exists(LocalClusterFolder.of(home, Topology.embedded()).startedProcessesFile());
     String what = joined ? "this computer's workers" : LocalClusterStatusPrinter.name(embedded);
     console.print("Stopping " + what + " ...");
+    new RunningScripts(home).stopNotice().ifPresent(console::print);
     end.shutDown(console.errorWriter()::println);
     cleanUp(home);
     console.print(

@@ -1,6 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.localcluster.control.RunningScripts;
 import io.trainyard.localcluster.join.Guest;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class LeaveCommand implements Callable<Integer> {
       console.print("This computer has not joined the cluster of another one.");
       return ExitCode.SOFTWARE;
     }
+    new RunningScripts(console.ownHome()).stopNotice().ifPresent(console::print);
     Guest.Farewell farewell =
         guest.leave(cluster, () -> console.print("Stopping the workers of this computer ..."));
     if (farewell == Guest.Farewell.UNREACHABLE) {

@@ -11,6 +11,8 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.ScriptFacts;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.localcluster.install.SystemRequirements;
@@ -69,6 +71,7 @@ public final class FilesCommand extends ClusterCommand {
       throw new UsageException(
           "Only the run of a script has files. For a model, see `trainyard model download`.");
     }
+    new ScriptFacts(script, Sentences.PLAIN).unsent().ifPresent(context.terminal()::notice);
     List<ScriptFile> files =
         names.isEmpty()
             ? script.files()

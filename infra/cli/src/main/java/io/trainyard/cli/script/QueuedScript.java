@@ -10,10 +10,13 @@ import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.client.stream.StreamListener;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.queue.FileList;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
@@ -82,6 +85,7 @@ public record QueuedScript(
               + ": "
               + FileList.of(saved.stream().map(ScriptFile::name).toList()));
     }
+    new ScriptFacts(script, Sentences.PLAIN).unsent().ifPresent(messages::say);
     printJson(run, script.exitCode(), results);
     int code = Objects.requireNonNullElse(script.exitCode(), 0);
     return code == 0 && run.state() != RunState.SUCCEEDED ? ExitCode.SOFTWARE : code;
@@ -114,7 +118,10 @@ public record QueuedScript(
     public void on(StreamEvent event) {
       TerminalOutput terminal = script.context().terminal();
       if (event instanceof StreamEvent.Log log) {
-        Consumer<String> print = script.json() ? terminal::notice : terminal::print;
+        Consumer<String> print =
+            script.json() || log.line().logger().equals(ScriptOutput.ERROR_LOGGER)
+                ? terminal::notice
+                : terminal::print;
         print.accept(Words.safe(log.line().message()));
       } else if (event instanceof StreamEvent.Change changed) {
         show(changed.change());

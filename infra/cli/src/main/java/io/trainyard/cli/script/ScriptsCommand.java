@@ -8,6 +8,7 @@ import io.trainyard.cli.text.ScriptOfferText;
 import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.internal.queue.Gpus;
 import io.trainyard.contract.internal.queue.ScriptPermission;
+import io.trainyard.contract.internal.queue.ScriptWorkspace;
 import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.home.PrivateFile;
 import java.io.IOException;
@@ -63,9 +64,44 @@ public final class ScriptsCommand extends ClusterCommand {
     return save(allowed.stream().filter(name -> !names.contains(name)));
   }
 
+  @Command(name = "files", mixinStandardHelpOptions = true)
+  int files() throws IOException {
+    List<LeftFiles.Folder> folders = leftFiles().list();
+    return answer(
+        Map.of("folders", folders),
+        LeftFiles.table(folders),
+        "No script has left files on this computer.");
+  }
+
+  @Command(name = "delete", mixinStandardHelpOptions = true)
+  int delete(
+      @Parameters(arity = "1..*", paramLabel = "RUN", descriptionKey = "runs") List<String> runs,
+      @Option(names = "--yes") boolean yes)
+      throws IOException {
+    List<ScriptWorkspace> chosen = leftFiles().find(runs);
+    String paths =
+        chosen.stream().map(it -> it.path().toString()).collect(Collectors.joining(", "));
+    if (!yes
+        && !(console().isTerminal() && console().confirm("Permanently delete " + paths + "?"))) {
+      throw new UsageException(
+          "Nothing was deleted. These are the only copies; add --yes to confirm.");
+    }
+    for (ScriptWorkspace workspace : chosen) {
+      workspace.delete();
+    }
+    return answer(
+        Map.of("deleted", chosen.stream().map(ScriptWorkspace::runId).toList()),
+        "Deleted " + paths + ".");
+  }
+
+  private LeftFiles leftFiles() {
+    return new LeftFiles(console().home().workspaces());
+  }
+
   @Override
   public Integer call() throws IOException {
-    ScriptOffer offer = new ScriptOffer(permission().people(), Gpus.find(console().environment()));
+    ScriptOffer offer =
+        new ScriptOffer(permission().people(), Gpus.find(console().environment()), null);
     return answer(
         offer,
         sentence(offer.people()),

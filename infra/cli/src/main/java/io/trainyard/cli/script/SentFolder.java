@@ -6,6 +6,7 @@ import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.queue.FileList;
+import io.trainyard.contract.internal.queue.KeyFiles;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.BufferedOutputStream;
@@ -29,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -43,10 +43,6 @@ final class SentFolder {
   /** Where results are saved, below the script's folder. */
   static final String RESULTS = "trainyard-results";
 
-  private static final Pattern KEYS =
-      Pattern.compile(
-          "(?i)\\.env(rc|\\..*)?|.*\\.(env|pem|key|p12|pfx|ppk)|id_(rsa|dsa|ecdsa|ed25519).*"
-              + "|\\.(ssh|aws|azure|gnupg|kube|docker|pypirc|npmrc|git-credentials)|[._]netrc|(kaggle|credentials)\\.json");
   private static final Set<String> UNMENTIONED =
       Set.of(".git", "__pycache__", ".DS_Store", RESULTS);
   private static final LocalDateTime NO_TIME = LocalDateTime.parse("2000-01-01T00:00");
@@ -95,11 +91,11 @@ final class SentFolder {
     return isKey(root)
         || StreamSupport.stream(root.spliterator(), false)
             .map(Path::toString)
-            .anyMatch(name -> name.startsWith(".") && KEYS.matcher(name).matches());
+            .anyMatch(name -> name.startsWith(".") && KeyFiles.isKey(name));
   }
 
   private static boolean isKey(Path path) {
-    return KEYS.matcher(path.toFile().getName()).matches()
+    return KeyFiles.isKey(path.toFile().getName())
         || Files.exists(new TrainyardHome(path).authHeaderFile());
   }
 

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 public final class Downtime implements AutoCloseable {
   private final TrainyardHome home;
   private final Runnable stopping;
+  private final Consumer<String> notes;
   private final InterruptedWork interrupted;
   private final HomeLock starts;
   private DowntimeFile state = DowntimeFile.withoutJob(null);
@@ -28,12 +29,14 @@ public final class Downtime implements AutoCloseable {
    * Waits for its turn, and stops nothing yet.
    *
    * @param stopping is called before the stop, if anything runs
-   * @param notes receives sentences about earlier work that was interrupted
+   * @param notes receives sentences about earlier work that was interrupted, and about scripts that
+   *     end
    */
   public Downtime(TrainyardHome home, Runnable stopping, Consumer<String> notes)
       throws IOException, InterruptedException {
     this.home = home;
     this.stopping = stopping;
+    this.notes = notes;
     this.interrupted = new InterruptedWork(home, notes);
     this.starts = HomeLock.againstStarts(home);
   }
@@ -107,6 +110,7 @@ public final class Downtime implements AutoCloseable {
     LocalClusterShutdown end = new LocalClusterShutdown(supervisor);
     if (end.isNeeded()) {
       stopping.run();
+      new RunningScripts(home).stopNotice().ifPresent(notes);
       end.shutDown();
     }
     LocalCluster.cleanUp(home);

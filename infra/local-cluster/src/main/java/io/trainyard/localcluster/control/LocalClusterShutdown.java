@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.process.OrphanProcessCleanup;
 import io.trainyard.localcluster.supervise.ServiceStatus;
@@ -18,8 +19,8 @@ import java.util.function.Consumer;
  * Thread-safe.
  */
 public final class LocalClusterShutdown {
-  /** This outlasts the shutdown of the nodes and services, with their class archives. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(100);
+  /** This outlasts the shutdown of the scripts, nodes and services, with their class archives. */
+  private static final Duration TIMEOUT = ScriptWorkspaces.TIME_TO_STOP.plusSeconds(100);
 
   /** Most shutdowns are over sooner, and need no explanation. */
   private static final Duration SILENCE = Duration.ofSeconds(5);

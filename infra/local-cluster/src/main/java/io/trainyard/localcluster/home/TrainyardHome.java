@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.home;
 
+import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.internal.supervisor.ServiceReport;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.IOException;
@@ -115,6 +116,10 @@ public record TrainyardHome(Path folder) {
   /** Has the number of threads, if the user has chosen one in the window. */
   public Path threadLimitFile() {
     return folder.resolve("thread-limit");
+  }
+
+  public ScriptWorkspaces workspaces() {
+    return ScriptWorkspaces.of(folder);
   }
 
   public Path supervisorLog() {

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.running;
 
+import io.trainyard.contract.internal.queue.ScriptWorkspace;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -61,7 +62,12 @@ public final class OnDemandWorker {
       return;
     }
     try {
-      switch (demand.next()) {
+      // Only a worker sends what an interrupted script has left.
+      boolean owed =
+          cluster.workers().config().home().workspaces().all().stream()
+              .anyMatch(ScriptWorkspace::isPending);
+      WorkerDemand.Action wanted = demand.next();
+      switch (owed ? WorkerDemand.Action.START : wanted) {
         case START -> cluster.workers().addOnDemand();
         case STOP -> cluster.workers().removeOnDemand();
         case KEEP -> {}

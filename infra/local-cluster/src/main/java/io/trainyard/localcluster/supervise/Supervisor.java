@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class Supervisor {
   private final StartTimeout startTimeout;
   private final boolean embedded;
   private LocalClusterPhase phase = LocalClusterPhase.STARTING;
+  private CompletableFuture<?> lastWork = CompletableFuture.completedFuture(null);
   private Optional<StartFailure> failure = Optional.empty();
 
   Supervisor(
@@ -68,8 +70,9 @@ final class Supervisor {
     services.stream().filter(s -> !isNode(s)).forEach(SupervisedService::start);
   }
 
-  /** Requests the shutdown of all services, which takes until {@link #allEnded}. */
-  void stop() {
+  /** Shuts all services down once the work is done, which takes until {@link #allEnded}. */
+  void stopAfter(CompletableFuture<?> work) {
+    lastWork = work;
     if (phase == LocalClusterPhase.STARTING || phase == LocalClusterPhase.READY) {
       phase = LocalClusterPhase.STOPPING;
     }
@@ -200,6 +203,9 @@ final class Supervisor {
 
   /** Stops the nodes first, because they hand over their runs through Kafka. */
   private void stopNextGroup() {
+    if (!lastWork.isDone()) {
+      return;
+    }
     List<SupervisedService> nodes = services.stream().filter(Supervisor::isNode).toList();
     nodes.forEach(SupervisedService::stop);
     if (nodes.stream().allMatch(s -> s.state() instanceof Down)) {

@@ -1,5 +1,8 @@
 package io.trainyard.localcluster.supervise;
 
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.LockFile;
+import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
 import io.trainyard.localcluster.process.DaemonThreads;
@@ -40,6 +43,7 @@ public final class SupervisorThread implements AutoCloseable {
   private final Supervisor supervisor;
   private final ServiceProcess.Starter starter;
   private final Clock clock;
+  private final ScriptWorkspaces workspaces;
   private final ChildProcessListener processListener;
   private final ScheduledExecutorService thread;
   private final ExecutorService probes;
@@ -60,6 +64,7 @@ public final class SupervisorThread implements AutoCloseable {
       Clock clock,
       ChildProcessListener processListener)
       throws IOException {
+    this.workspaces = config.home().workspaces();
     this.starter = starter;
     this.clock = clock;
     this.processListener = processListener;
@@ -154,11 +159,35 @@ public final class SupervisorThread implements AutoCloseable {
   @Override
   public void close() {
     if (!thread.isShutdown()) {
-      thread.execute(supervisor::stop);
-      // The wait ignores interrupts, which would leave processes running. Each has a time limit.
-      ended.join();
+      CompletableFuture<Void> scriptsEnded = new CompletableFuture<>();
+      thread.execute(() -> supervisor.stopAfter(scriptsEnded));
+      try {
+        stopScripts(scriptsEnded);
+      } finally {
+        scriptsEnded.complete(null);
+        // The wait ignores interrupts, which would leave processes running. Each has a time limit.
+        ended.join();
+      }
       thread.shutdown();
       probes.shutdown();
+    }
+  }
+
+  /** Scripts save and send their files while the master still runs. No other starts afterwards. */
+  private void stopScripts(CompletableFuture<Void> scriptsEnded) {
+    try {
+      LockFile stopping = workspaces.stop();
+      try (stopping) {
+        if (!workspaces.awaitIdle(ScriptWorkspaces.TIME_TO_STOP)) {
+          LOG.warn("the files of a script stay in {} until the next start", workspaces.root());
+        }
+        scriptsEnded.complete(null);
+        ended.join();
+      }
+    } catch (IOException | TrainyardException e) {
+      LOG.atWarn().setCause(e).log("scripts get no time to save");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -11,6 +11,7 @@ import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** How running services are added, restarted and stopped. */
@@ -40,7 +41,7 @@ class SupervisorTest extends SupervisorFixture {
   @Test
   void refusesToAddAServiceDuringShutdown() {
     ready();
-    supervisor.stop();
+    supervisor.stopAfter(CompletableFuture.completedFuture(null));
     Service third = new Service(ServiceKind.WORKER, 3);
 
     assertThatThrownBy(
@@ -122,7 +123,7 @@ class SupervisorTest extends SupervisorFixture {
     clock.move(Duration.ofSeconds(1));
     ticks(3);
 
-    supervisor.stop();
+    supervisor.stopAfter(CompletableFuture.completedFuture(null));
     ticks(1);
     assertThat(child("master-1").isAlive()).isFalse();
     assertThat(child("kafka-1").isAlive()).isTrue();
@@ -145,7 +146,7 @@ class SupervisorTest extends SupervisorFixture {
     child("redis").die(1);
     supervisor.tick();
 
-    supervisor.stop();
+    supervisor.stopAfter(CompletableFuture.completedFuture(null));
     clock.move(Duration.ofMinutes(1));
     ticks(3);
 

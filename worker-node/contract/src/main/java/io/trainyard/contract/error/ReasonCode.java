@@ -416,6 +416,8 @@ public enum ReasonCode {
   SCRIPT_NOT_ALLOWED,
   SCRIPT_NO_GPUS,
   SCRIPT_GPUS_BUSY,
+  SCRIPT_DISK_FULL,
+  SCRIPT_HELD,
   /** A script has failed without saying why (its exit code). */
   SCRIPT_EXIT_CODE,
   /** The user of a script has stopped it. */

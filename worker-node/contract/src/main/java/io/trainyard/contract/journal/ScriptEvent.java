@@ -5,6 +5,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptSummary;
+import io.trainyard.contract.script.UnsentFiles;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,14 @@ public sealed interface ScriptEvent extends JournalEvent.RunEvent {
   record ScriptStarted(String runId, StreamPosition metrics, StreamPosition logs)
       implements ScriptEvent {}
 
-  /** Adds settings or a file, or replaces the summary. It counts also after the end. */
+  /** Adds settings or a file, or replaces another part. It counts also after the end. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record ScriptUpdated(
       String runId,
       @Nullable Map<String, String> config,
       @Nullable ScriptFile file,
-      @Nullable ScriptSummary summary)
+      @Nullable ScriptSummary summary,
+      @Nullable UnsentFiles unsent)
       implements ScriptEvent {}
 
   /**

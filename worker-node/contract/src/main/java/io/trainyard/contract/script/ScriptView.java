@@ -19,7 +19,8 @@ public record ScriptView(
     Map<String, String> config,
     ScriptSummary summary,
     List<ScriptFile> files,
-    @Nullable Integer exitCode) {
+    @Nullable Integer exitCode,
+    @Nullable UnsentFiles unsent) {
   private static final int VALUES_IN_LISTS = 8;
 
   public ScriptView {
@@ -28,11 +29,11 @@ public record ScriptView(
   }
 
   public static ScriptView of(ScriptSpec spec) {
-    return new ScriptView(spec, Map.of(), ScriptSummary.NONE, List.of(), null);
+    return new ScriptView(spec, Map.of(), ScriptSummary.NONE, List.of(), null, null);
   }
 
   public ScriptView with(ScriptSummary newer) {
-    return new ScriptView(spec, config, newer, files, exitCode);
+    return new ScriptView(spec, config, newer, files, exitCode, unsent);
   }
 
   /** Returns what a list of runs needs. */
@@ -46,6 +47,7 @@ public record ScriptView(
         Map.of(),
         new ScriptSummary(summary.step(), first, summary.loss(), summary.findings()),
         List.of(),
-        exitCode);
+        exitCode,
+        unsent);
   }
 }

@@ -97,7 +97,8 @@ final class ImportRules {
         script.config(),
         script.summary(),
         script.files(),
-        script.exitCode());
+        script.exitCode(),
+        script.unsent());
   }
 
   private static RunSpec spec(RunView view) {

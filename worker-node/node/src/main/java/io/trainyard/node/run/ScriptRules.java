@@ -98,7 +98,8 @@ final class ScriptRules {
                     config,
                     summary,
                     List.copyOf(files.values()),
-                    script.exitCode())));
+                    script.exitCode(),
+                    event.unsent() == null ? script.unsent() : event.unsent())));
   }
 
   /** The attempt gets no last iteration, so that points count whenever they arrive. */
@@ -123,7 +124,8 @@ final class ScriptRules {
                     script.config(),
                     script.summary(),
                     script.files(),
-                    end.exitCode()));
+                    end.exitCode(),
+                    script.unsent()));
     if (state == RunState.SUCCEEDED) {
       return context.ended(closed, new RunPhase.Completed(), PlainRunReasons.SUCCEEDED);
     } else if (state == RunState.CANCELLED) {

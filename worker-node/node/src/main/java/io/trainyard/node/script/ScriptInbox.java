@@ -96,7 +96,7 @@ final class ScriptInbox {
       metrics.add(known.add(run, batch, filter.points(batch), isDiagnosisDue(), clock.instant()));
     }
     if (!config.isEmpty()) {
-      journal.accept(new ScriptEvent.ScriptUpdated(run.id(), config, null, null));
+      journal.accept(new ScriptEvent.ScriptUpdated(run.id(), config, null, null, null));
     }
     telemetry.append(lines, metrics);
   }
@@ -129,7 +129,7 @@ final class ScriptInbox {
               run.attemptNumber(),
               output.first() + i,
               "INFO",
-              "script",
+              output.isError(i) ? ScriptOutput.ERROR_LOGGER : "script",
               ScriptLimits.shortened(output.lines().get(i), ScriptLimits.MAX_LINE_LENGTH),
               Instant.ofEpochMilli(output.at())));
     }
@@ -142,7 +142,7 @@ final class ScriptInbox {
     ScriptSummary last = known.summary();
     summary = last;
     if (!Json.text(last).equals(Json.text(Objects.requireNonNull(run.script()).summary()))) {
-      journal.accept(new ScriptEvent.ScriptUpdated(run.id(), null, null, last));
+      journal.accept(new ScriptEvent.ScriptUpdated(run.id(), null, null, last, null));
     }
   }
 

@@ -84,6 +84,9 @@ public record ScriptService(
       }
     }
     Run run = started(runId);
+    if (report.unsent() != null) {
+      tracker.append(new ScriptEvent.ScriptUpdated(runId, null, null, null, report.unsent()));
+    }
     return tracker.inbox(run).receive(run, report.batches());
   }
 
@@ -124,7 +127,7 @@ public record ScriptService(
                 BlobRecord.ATTEMPT,
                 Integer.toString(run.attemptNumber())));
     ScriptFile file = new ScriptFile(name, blob.id(), blob.rawBytes());
-    tracker.append(new ScriptEvent.ScriptUpdated(runId, null, file, null));
+    tracker.append(new ScriptEvent.ScriptUpdated(runId, null, file, null, null));
     return file;
   }
 

@@ -154,7 +154,8 @@ public final class AllEventsJournal {
             "script",
             Map.of("lr", "0.1"),
             null,
-            new ScriptSummary(7, Map.of("loss", 0.5), "loss", List.of())),
+            new ScriptSummary(7, Map.of("loss", 0.5), "loss", List.of()),
+            null),
         RunScenario.file("script", "weights.pt", "f".repeat(64), 100),
         RunScenario.end("script", RunState.SUCCEEDED, 0));
   }

@@ -104,7 +104,7 @@ class ScriptTransferTest {
   }
 
   private static ScriptEvent settings(String name) {
-    return new ScriptEvent.ScriptUpdated(RUN, Map.of(name, "0.1"), null, null);
+    return new ScriptEvent.ScriptUpdated(RUN, Map.of(name, "0.1"), null, null, null);
   }
 
   private Path export(ScriptEvent... events) throws IOException {

@@ -8,6 +8,7 @@ import io.trainyard.contract.script.ScriptView;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,9 +44,25 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
             fact(job == null ? "computer" : "queuedOn", spec.computer()),
             fact("commit", spec.commit()),
             fact("gpus", job == null || job.gpus() == 0 ? null : job.gpus()),
-            fact("exitCode", script.exitCode()))
+            fact("exitCode", script.exitCode()),
+            fact("unsent", unsent().orElse(null)))
         .filter(fact -> !fact.value().isEmpty())
         .toList();
+  }
+
+  /** Says where the files are that the run does not have. */
+  public Optional<String> unsent() {
+    return Optional.ofNullable(script.unsent())
+        .map(
+            files ->
+                sentences.get(
+                    "fact.unsent.text",
+                    files.count(),
+                    sentences.numbers().bytes(files.bytes()),
+                    files.computer(),
+                    files.folder(),
+                    String.join(", ", files.names()),
+                    files.count() - files.names().size()));
   }
 
   /** Quotes only show where an argument ends, because shells differ. */

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +36,13 @@ final class BatchCutter {
   private static final int LAST_LINES = 100;
   private static final int MAX_UNWRITTEN = 200;
 
+  private record Line(String text, boolean error) {}
+
+  private final Set<Integer> errors = new HashSet<>();
   private final List<ScriptPoint> points = new ArrayList<>();
   private final List<String> lines = new ArrayList<>();
   private final Map<String, String> config = new HashMap<>();
-  private final Deque<String> flood = new ArrayDeque<>();
+  private final Deque<Line> flood = new ArrayDeque<>();
   private final Deque<ScriptBatch> unwritten = new ArrayDeque<>();
   private final Spool spool;
   private final String secret;
@@ -57,8 +62,17 @@ final class BatchCutter {
     this.notices = notices;
   }
 
-  synchronized void print(String line) {
-    characters += COST_OF_LINE + Math.min(line.length(), ScriptLimits.MAX_LINE_LENGTH);
+  /** Adds a line of the script's standard output. */
+  void print(String text) {
+    print(new Line(text, false));
+  }
+
+  void printError(String text) {
+    print(new Line(text, true));
+  }
+
+  private synchronized void print(Line line) {
+    characters += COST_OF_LINE + Math.min(line.text().length(), ScriptLimits.MAX_LINE_LENGTH);
     if (characters <= CHARACTERS_IN_WINDOW) {
       addLine(line);
     } else if (flood.add(line) && flood.size() > LAST_LINES) {
@@ -67,9 +81,13 @@ final class BatchCutter {
     }
   }
 
-  private void addLine(String line) {
-    String text = Words.safe(ScriptLimits.shortened(hidden(line), ScriptLimits.MAX_LINE_LENGTH));
-    makeRoom(text);
+  private void addLine(Line line) {
+    String text =
+        Words.safe(ScriptLimits.shortened(hidden(line.text()), ScriptLimits.MAX_LINE_LENGTH));
+    makeRoom(List.of(text, lines.size()));
+    if (line.error()) {
+      errors.add(lines.size());
+    }
     lines.add(text);
   }
 
@@ -118,7 +136,10 @@ final class BatchCutter {
 
   private void endWindow() {
     if (leftOut > 0) {
-      addLine(String.format(Locale.ROOT, "trainyard: %,d lines are left out here.", leftOut));
+      addLine(
+          new Line(
+              String.format(Locale.ROOT, "trainyard: %,d lines are left out here.", leftOut),
+              true));
     }
     while (!flood.isEmpty()) {
       addLine(flood.removeFirst());
@@ -147,13 +168,20 @@ final class BatchCutter {
       return;
     }
     ScriptOutput output =
-        lines.isEmpty() ? null : new ScriptOutput(nextLine, System.currentTimeMillis(), lines);
+        lines.isEmpty()
+            ? null
+            : new ScriptOutput(
+                nextLine,
+                System.currentTimeMillis(),
+                lines,
+                errors.isEmpty() ? null : Set.copyOf(errors));
     ScriptBatch batch =
         new ScriptBatch(
             ++sequence, points, output, config.isEmpty() ? null : config, network, probe, load);
     nextLine += lines.size();
     points.clear();
     lines.clear();
+    errors.clear();
     config.clear();
     bytes = 0;
     due = false;

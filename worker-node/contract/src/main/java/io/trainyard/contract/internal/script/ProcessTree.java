@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -15,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  * before, or, on Linux, if it has inherited the script's variables. For one thread.
  */
 final class ProcessTree {
-  private static final Duration GRACE = Duration.ofSeconds(3);
-  private static final Duration LIMIT = Duration.ofSeconds(4);
+  static final Duration GRACE = Duration.ofSeconds(3);
+  private static final Duration TIME_TO_KILL = Duration.ofSeconds(1);
 
   private final Set<ProcessHandle> known = new LinkedHashSet<>();
   private final String mark;
@@ -46,12 +48,16 @@ final class ProcessTree {
   }
 
   /** Asks all to end, and kills those that remain. Windows knows no asking. */
-  void end() {
+  void end(Duration grace) {
     long start = System.nanoTime();
     List<ProcessHandle> alive = withOrphans();
-    alive.forEach(ProcessHandle::destroy);
-    while (!alive.isEmpty() && System.nanoTime() - start < LIMIT.toNanos()) {
-      if (System.nanoTime() - start > GRACE.toNanos()) {
+    Set<ProcessHandle> asked = new HashSet<>();
+    while (!alive.isEmpty() && System.nanoTime() - start < grace.plus(TIME_TO_KILL).toNanos()) {
+      alive.stream()
+          .filter(process -> !servesItsParent(process))
+          .filter(asked::add)
+          .forEach(ProcessHandle::destroy);
+      if (System.nanoTime() - start > grace.toNanos()) {
         alive.forEach(ProcessHandle::destroyForcibly);
       }
       ProcessHandle first = alive.get(0);
@@ -59,6 +65,19 @@ final class ProcessTree {
       alive = withOrphans();
     }
     alive.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /** PyTorch raises an error in a script that is saving if a worker of its data loader ends. */
+  private boolean servesItsParent(ProcessHandle process) {
+    Optional<String> line = process.info().commandLine();
+    return process
+        .parent()
+        .filter(known::contains)
+        .filter(
+            parent ->
+                line.orElse("").contains("from multiprocessing.")
+                    || (line.isPresent() && line.equals(parent.info().commandLine())))
+        .isPresent();
   }
 
   private List<ProcessHandle> withOrphans() {

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.script;
 
+import io.trainyard.contract.internal.file.LockFile;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -10,12 +11,15 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Ends the processes of a script when it is closed, and through a small JVM also when this process
@@ -25,24 +29,30 @@ final class ScriptGuard implements AutoCloseable {
   private final Set<ProcessHandle> told = new HashSet<>();
   private final ProcessTree tree;
   private final Consumer<String> notices;
+  private final Supplier<Duration> grace;
   private final Process guard;
   private final PrintWriter toGuard;
 
-  ScriptGuard(String mark, Consumer<String> notices) throws IOException {
+  ScriptGuard(String mark, Path lock, Supplier<Duration> grace, Consumer<String> notices)
+      throws IOException {
     this.tree = new ProcessTree(mark);
+    this.grace = grace;
     this.notices = notices;
     ProcessBuilder builder = new ProcessBuilder(command()).redirectErrorStream(true);
     builder.environment().keySet().removeIf(name -> name.matches("TRAINYARD_.*|.*JAVA.*OPTIONS"));
     guard = builder.redirectOutput(Redirect.DISCARD).start();
     toGuard = new PrintWriter(guard.getOutputStream(), true, StandardCharsets.UTF_8);
     toGuard.println(mark);
+    toGuard.println(lock.toUri());
   }
 
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     var fromHost = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     ProcessTree tree = new ProcessTree(Objects.requireNonNull(fromHost.readLine()));
+    Path lock = Path.of(URI.create(Objects.requireNonNull(fromHost.readLine())));
+    Optional<LockFile> unusedUntilExit = LockFile.acquire(lock, ProcessTree.GRACE);
     fromHost.lines().forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(tree::add));
-    tree.end();
+    tree.end(ProcessTree.GRACE);
   }
 
   /** The guard must survive the signals of a terminal. On Windows, it has a console of its own. */
@@ -78,7 +88,7 @@ final class ScriptGuard implements AutoCloseable {
 
   @Override
   public void close() {
-    tree.end();
+    tree.end(grace.get());
     guard.destroyForcibly();
   }
 }

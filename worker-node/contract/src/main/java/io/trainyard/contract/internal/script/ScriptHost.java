@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.script;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
@@ -7,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -21,6 +24,8 @@ public final class ScriptHost implements AutoCloseable {
   private final ScriptSink sink;
   private final SpoolSender sender;
   private final BatchCutter batches;
+
+  private volatile Duration grace = ProcessTree.GRACE;
 
   private ScriptHost(Spool spool, ScriptSink sink) {
     this.spool = spool;
@@ -52,11 +57,14 @@ public final class ScriptHost implements AutoCloseable {
    */
   public static boolean deliver(Path folder, ScriptSink sink, Duration patience)
       throws IOException, InterruptedException {
-    Spool spool = Spool.lock(folder).orElse(null);
+    Spool spool = LockFile.isHeld(Spool.guardLock(folder)) ? null : Spool.lock(folder).orElse(null);
     if (spool == null) {
       return false;
     }
     try (SpoolSender sender = new SpoolSender(spool, sink)) {
+      for (Map.Entry<String, Path> file : sink.results(sink::notice).entrySet()) {
+        spool.addFile(file.getKey(), file.getValue());
+      }
       sender.start(() -> {}, line -> {}, () -> {});
       String killed = "The process that ran the script was killed, or its computer went down.";
       return sender.finish(
@@ -65,14 +73,24 @@ public final class ScriptHost implements AutoCloseable {
   }
 
   /** Blocks until the process and its descendants have ended. One that cannot start has FAILED. */
-  public synchronized ScriptEnd run(ScriptLaunch launch) throws InterruptedException {
+  public ScriptEnd run(ScriptLaunch launch) throws InterruptedException {
+    return run(launch, batches::print);
+  }
+
+  /** The same for a program such as pip, whose output is not that of the script. */
+  public ScriptEnd prepare(ScriptLaunch launch) throws InterruptedException {
+    return run(launch, batches::printError);
+  }
+
+  private synchronized ScriptEnd run(ScriptLaunch launch, Consumer<String> output)
+      throws InterruptedException {
     if (stopped.isDone()) {
       return stopped.join();
     }
     ExitReason exit = new ExitReason();
     ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice, sink::id);
     try (ScriptRelay relay = new ScriptRelay(secret, input, launch.command())) {
-      int code = new ScriptProcess(launch, relay.url(), input).run(stopped);
+      int code = new ScriptProcess(launch, relay.url(), input).run(stopped, () -> grace, output);
       ScriptEnd end = stopped.getNow(exit.of(code));
       return new ScriptEnd(
           end.state(), end.reason() == null ? null : batches.hidden(end.reason()), code);
@@ -95,9 +113,14 @@ public final class ScriptHost implements AutoCloseable {
     stopped.complete(why);
   }
 
+  /** Gives the processes this much time between the request to end and being killed. */
+  public void allow(Duration timeToSave) {
+    grace = timeToSave;
+  }
+
   /** Adds a line to the run's output. */
   public void print(String line) {
-    batches.print(line);
+    batches.printError(line);
   }
 
   /** Has the run keep a file, which must stay until {@link #finish}. A refusal is printed. */

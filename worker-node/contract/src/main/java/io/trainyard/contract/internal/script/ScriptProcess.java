@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Runs a script once, and captures its output and its load. */
 record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
@@ -18,7 +20,8 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
   private static final int SECONDS_BETWEEN_LOADS = 5;
 
   /** Returns the exit code, once all of its processes have ended. */
-  int run(CompletableFuture<?> stopped) throws IOException, InterruptedException {
+  int run(CompletableFuture<?> stopped, Supplier<Duration> grace, Consumer<String> output)
+      throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder(launch.command()).directory(launch.folder().toFile());
     prepare(builder.environment(), relay);
@@ -28,14 +31,20 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
     OutputStream nowhere = OutputStream.nullOutputStream();
     Process process;
     List<OutputPump> pumps;
-    try (ScriptGuard guard = new ScriptGuard(RUN_URL + "=" + relay, input.notices())) {
+    try (ScriptGuard guard =
+        new ScriptGuard(
+            RUN_URL + "=" + relay,
+            Spool.guardLock(input.spool().folder()),
+            grace,
+            input.notices())) {
       process = builder.start();
       guard.watch(process.toHandle());
       process.getOutputStream().close();
-      Consumer<String> log = input.batches()::print;
+      Consumer<String> log = input.batches()::printError;
       pumps =
           List.of(
-              OutputPump.start(process.getInputStream(), echo == null ? nowhere : echo.out(), log),
+              OutputPump.start(
+                  process.getInputStream(), echo == null ? nowhere : echo.out(), output),
               OutputPump.start(
                   process.getErrorStream(),
                   echo == null ? nowhere : echo.err(),

@@ -3,9 +3,12 @@ package io.trainyard.contract.internal.script;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,18 @@ public interface ScriptSink {
   ScriptReceipt report(ScriptReport report);
 
   void storeFile(String name, Path content);
+
+  /**
+   * Returns the files to send once the script has ended, by their names and in that order.
+   *
+   * @param leftOut receives a sentence for each reason for which others are not sent
+   */
+  default Map<String, Path> results(Consumer<String> leftOut) throws IOException {
+    return Map.of();
+  }
+
+  /** The run does not take this file. One that the spool holds is deleted after this call. */
+  default void refused(String name, Path content) throws IOException {}
 
   /** Passes on the name and the tags that the script has chosen for its run. */
   default void annotate(@Nullable String name, List<String> tags) {}

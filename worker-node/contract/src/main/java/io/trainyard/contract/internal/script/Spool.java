@@ -46,6 +46,7 @@ final class Spool {
     batches.addAll(numbers(".batch"));
     for (long number : numbers(".file")) {
       read(number + ".file", KeptFile.class).ifPresent(files::add);
+      lastFile = number;
     }
   }
 
@@ -57,6 +58,15 @@ final class Spool {
       return Optional.empty();
     }
     return Optional.of(new Spool(folder.toAbsolutePath(), lock));
+  }
+
+  /** The guard of the script holds it, also while it ends the script of a killed host. */
+  static Path guardLock(Path folder) {
+    return folder.resolve("guard");
+  }
+
+  Path folder() {
+    return folder;
   }
 
   static String failure(IOException cause) {

@@ -130,7 +130,7 @@ final class SpoolSender implements AutoCloseable {
     refusable(
         "a report",
         () -> {
-          ScriptReceipt receipt = sink.report(new ScriptReport(batches));
+          ScriptReceipt receipt = sink.report(new ScriptReport(batches, null));
           stored.set(Math.min(sent, receipt.sequence()));
           receipt.notices().forEach(this::notice);
           if (receipt.state() == RunState.CANCELLED) {
@@ -149,14 +149,21 @@ final class SpoolSender implements AutoCloseable {
   private boolean upload() throws IOException {
     Spool.KeptFile file = spool.nextFile().orElse(null);
     if (file != null) {
-      refusable(file.name(), () -> sink.storeFile(file.name(), Path.of(file.path())));
+      Path content = Path.of(file.path());
+      if (!refusable(file.name(), () -> sink.storeFile(file.name(), content))) {
+        sink.refused(file.name(), content);
+      }
       spool.remove(file);
     }
     return file != null;
   }
 
-  /** A refusal is told and final, unless a new token or role can end it. A full disk stays full. */
-  private void refusable(String what, Runnable request) {
+  /**
+   * Returns false after a refusal, which is printed and not retried, unless a new token or role can
+   * end it. A full disk counts as a refusal.
+   */
+  private boolean refusable(String what, Runnable request) {
+    boolean accepted = true;
     try {
       request.run();
     } catch (TrainyardException e) {
@@ -166,10 +173,12 @@ final class SpoolSender implements AutoCloseable {
         throw e;
       }
       notice("Trainyard has refused " + what + ": " + e.getMessage());
+      accepted = false;
     }
     if (!failing.contains("script-files")) {
       contact = System.nanoTime();
     }
+    return accepted;
   }
 
   void notice(String sentence) {

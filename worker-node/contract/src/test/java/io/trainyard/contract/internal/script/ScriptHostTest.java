@@ -121,6 +121,32 @@ class ScriptHostTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
+  void theForksOfAScriptOutliveTheRequestToEndUntilItHasSaved() throws Exception {
+    String script =
+        "mkfifo ask answer; (read x < ask; echo alive > answer) & "
+            + "trap 'echo > ask; read x < answer; echo $x > saved; exit' TERM; echo ready; wait";
+    try (ScriptHost host = open()) {
+      var out =
+          new ByteArrayOutputStream() {
+            @Override
+            public void flush() {
+              if (size() > 0) {
+                host.stop(DONE);
+              }
+            }
+          };
+      host.allow(PATIENCE);
+      var unused =
+          host.run(
+              new ScriptLaunch(
+                  List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(out, out)));
+    }
+
+    assertThat(folder.resolve("saved")).hasContent("alive");
+  }
+
+  @Test
   void aMissingProgramFailsTheRun() throws Exception {
     try (ScriptHost host = open()) {
       assertThat(host.run(new ScriptLaunch(List.of("pyhton"), folder, Map.of(), null)).reason())

@@ -34,7 +34,10 @@ final class ScriptPlaces {
   /** Whether the worker may run the script, and has enough free GPUs. True for other runs. */
   boolean fits(Heartbeat.OfWorker worker, Run run) {
     int free = gpusOf(worker) - takenGpus.getOrDefault(ClusterThreads.sharers(worker), 0);
-    return !run.isScript() || (allows(worker, run) && gpusOf(run) <= Math.max(0, free));
+    return !run.isScript()
+        || (allows(worker, run)
+            && offerOf(worker).obstacle() == null
+            && gpusOf(run) <= Math.max(0, free));
   }
 
   void take(String workerId, Run run) {
@@ -82,6 +85,10 @@ final class ScriptPlaces {
       return StateExplanation.of(ReasonCode.SCRIPT_NOT_ALLOWED, run.person());
     } else if (able.isEmpty()) {
       return StateExplanation.of(ReasonCode.SCRIPT_NO_GPUS, gpusOf(run), run.person());
+    } else if (able.stream().allMatch(worker -> offerOf(worker).obstacle() != null)) {
+      return offerOf(able.get(0)).obstacle() == ScriptOffer.Obstacle.DISK_FULL
+          ? StateExplanation.of(ReasonCode.SCRIPT_DISK_FULL)
+          : StateExplanation.of(ReasonCode.SCRIPT_HELD);
     } else if (able.stream().noneMatch(worker -> fits(worker, run))) {
       return StateExplanation.of(ReasonCode.SCRIPT_GPUS_BUSY, gpusOf(run));
     }

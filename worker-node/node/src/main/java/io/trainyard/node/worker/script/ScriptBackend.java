@@ -2,8 +2,10 @@ package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.ScriptOffer;
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.queue.ScriptWorkspace;
+import io.trainyard.contract.internal.script.ScriptHost;
 import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.worker.AttemptSpec;
@@ -12,10 +14,10 @@ import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
 import io.trainyard.store.NamedThreads;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,9 +36,13 @@ public final class ScriptBackend implements TrainingBackend {
   public ScriptBackend(TrainingBackend engine, ScriptResources resources) {
     this.engine = engine;
     this.resources = resources;
-    if (Files.exists(resources.workFolder())) {
-      thread.execute(this::cleanUp);
-    }
+    var unused =
+        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("script-rest", task))
+            .scheduleWithFixedDelay(
+                () -> resources.workspaces().all().forEach(this::deliverRest),
+                0,
+                2,
+                TimeUnit.SECONDS);
   }
 
   @Override
@@ -46,6 +52,8 @@ public final class ScriptBackend implements TrainingBackend {
       return engine.reserve(run);
     } else if (!resources.allows(run.person())) {
       return Optional.of("does not allow scripts of " + run.person());
+    } else if (scripts().obstacle() != null) {
+      return Optional.of("takes no further scripts for now");
     }
     try {
       Optional<GpuLease> lease =
@@ -72,15 +80,22 @@ public final class ScriptBackend implements TrainingBackend {
     ScriptSession session = new ScriptSession(attempt, listener, resources, reserved);
     reserved = GpuLease.NONE;
     thread.execute(session);
-    thread.execute(this::cleanUp);
     return session;
   }
 
-  private void cleanUp() {
+  /** Sends what a stopped or killed worker of this computer has not sent. */
+  private void deliverRest(ScriptWorkspace workspace) {
     try {
-      PatientFiles.deleteTree(resources.workFolder());
-    } catch (IOException e) {
-      LOG.warn("The files of a script stay in {}: {}", resources.workFolder(), e.toString());
+      if (workspace.isPending() && !workspace.isRunning()) {
+        ResultSink sink = resources.sinkFor(workspace);
+        if (ScriptHost.deliver(workspace.spool(), sink, ScriptLimits.NO_CONTACT)) {
+          sink.release();
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("The files of a script wait in {}: {}", workspace.path(), e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

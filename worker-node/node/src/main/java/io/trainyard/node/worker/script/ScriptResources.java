@@ -1,6 +1,8 @@
 package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.internal.queue.ScriptWorkspace;
+import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.internal.script.ScriptSink;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
@@ -12,12 +14,14 @@ import java.util.function.Supplier;
 /**
  * What all scripts of a worker share.
  *
- * @param root the folder for scripts, which all workers of the computer share
+ * @param root the folder for environments and data, which all workers of the computer share
  * @param starts where the metrics and the lines of a run begin; blocking
  */
 public record ScriptResources(
     String workerId,
+    String computer,
     Path root,
+    ScriptWorkspaces workspaces,
     Supplier<ScriptOffer> offers,
     Archives archives,
     Function<String, TrainingStart> starts,
@@ -33,9 +37,8 @@ public record ScriptResources(
     return offers.get().people().contains(person);
   }
 
-  /** Holds one script at a time. */
-  Path workFolder() {
-    return root.resolve("work").resolve(workerId);
+  ResultSink sinkFor(ScriptWorkspace workspace) {
+    return new ResultSink(sinks.apply(workspace.runId()), workspace, computer);
   }
 
   ScriptCache cache() {

@@ -2,109 +2,144 @@ package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.queue.FileList;
+import io.trainyard.contract.internal.queue.KeyFiles;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptLimits;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
+import io.trainyard.contract.script.UnsentFiles;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Finds the files that a script has made or changed in its folder. It follows no link. */
+/**
+ * The files that a script has written, in the order in which its run gets them. A run has room only
+ * for some, so weights come first, and the files of one kind take turns with those of others.
+ */
 final class ScriptResults {
+  private static final String FOLDER = "script/";
+  private static final Pattern WEIGHTS =
+      Pattern.compile(
+          "(?i).*\\.(pt|pth|pth\\.tar|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib)");
+  private static final Pattern DATA =
+      Pattern.compile("(?i)(.*/)?\\.?(data|datasets?|downloads?|cache)/.*");
+  private static final Pattern ENVIRONMENT =
+      Pattern.compile("(.*/)(pyvenv\\.cfg|conda-meta/history|\\.git/HEAD)");
 
-  private final Path folder;
-  private final Optional<Path> data;
-  private final Map<Path, Version> before;
+  private final Map<Path, WrittenFiles.Entry> files;
+  private final Set<String> environments = new HashSet<>();
+  private final List<Path> ordered;
 
-  /**
-   * @param plain false for a link, and for what cannot be read
-   */
-  private record Version(boolean plain, long bytes, FileTime changed) {}
-
-  /** Notes the files as they are before the script. */
-  ScriptResults(Path folder, Optional<Path> data) throws IOException {
-    this.folder = folder;
-    this.data = data;
-    this.before = list();
+  ScriptResults(Map<Path, WrittenFiles.Entry> files) {
+    this.files = files;
+    files.values().stream()
+        .map(file -> ENVIRONMENT.matcher(file.path()))
+        .filter(Matcher::matches)
+        .map(found -> found.group(2).startsWith(".git") ? found.group(1) + ".git/" : found.group(1))
+        .filter(folder -> !folder.equals(FOLDER))
+        .forEach(environments::add);
+    Map<String, Integer> turns = new HashMap<>();
+    Map<Path, Long> ranks = new LinkedHashMap<>();
+    files.entrySet().stream()
+        .sorted(Comparator.comparingLong(file -> -file.getValue().changedNanos()))
+        .forEachOrdered(
+            file ->
+                ranks.put(
+                    file.getKey(),
+                    rank(file.getValue(), turns.merge(kindOf(file.getValue()), 1, Integer::sum))));
+    this.ordered =
+        ranks.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue())
+            .map(Map.Entry::getKey)
+            .toList();
   }
 
-  /** Keeps those nearest to the folder first, and says what is left out. */
-  void collect(BiConsumer<String, Path> keep, Consumer<String> say) throws IOException {
+  /** The first folder and the extension. */
+  private static String kindOf(WrittenFiles.Entry file) {
+    String name = nameOf(file);
+    String last = name.substring(name.lastIndexOf('/') + 1);
+    return name.substring(0, name.indexOf('/') + 1)
+        + (last.contains(".") ? last.substring(last.lastIndexOf('.')) : "");
+  }
+
+  /** The newest file of a kind has the first turn. Weights are ahead by half of the places. */
+  private long rank(WrittenFiles.Entry file, int turn) {
+    boolean weights = WEIGHTS.matcher(file.path()).matches();
+    long later =
+        isInEnvironment(file)
+            ? 2
+            : DATA.matcher(file.path()).matches() && !(weights && turn == 1) ? 1 : 0;
+    return later * Integer.MAX_VALUE + turn - (weights ? ScriptLimits.MAX_FILES / 2 : 0);
+  }
+
+  private boolean isInEnvironment(WrittenFiles.Entry file) {
+    return environments.stream().anyMatch(file.path()::startsWith);
+  }
+
+  private static String nameOf(WrittenFiles.Entry file) {
+    return file.path().startsWith(FOLDER)
+        ? file.path().substring(FOLDER.length())
+        : "../" + file.path();
+  }
+
+  Map<String, Path> toSend(Consumer<String> say) {
+    Map<String, Path> sent = new LinkedHashMap<>();
     Map<String, List<String>> leftOut = new TreeMap<>();
-    int kept = 0;
-    for (Map.Entry<Path, Version> file : list().entrySet()) {
-      if (!file.getValue().equals(before.get(file.getKey()))) {
-        String name = folder.relativize(file.getKey()).toString().replace(File.separatorChar, '/');
-        Optional<String> refusal = refusal(name, file.getValue(), kept);
-        refusal.ifPresent(
-            why -> leftOut.computeIfAbsent(why, first -> new ArrayList<>()).add(name));
-        if (refusal.isEmpty()) {
-          keep.accept(name, file.getKey());
-          kept++;
-        }
-      }
+    for (Path path : ordered) {
+      WrittenFiles.Entry file = Objects.requireNonNull(files.get(path));
+      refusal(file, sent.size())
+          .ifPresentOrElse(
+              why -> leftOut.computeIfAbsent(why, first -> new ArrayList<>()).add(nameOf(file)),
+              () -> sent.put(nameOf(file), path));
     }
     leftOut.forEach(
         (why, names) -> say.accept("Not sent back, because " + why + ": " + FileList.of(names)));
+    return sent;
   }
 
-  private static Optional<String> refusal(String name, Version file, int kept) {
-    if (!file.plain()) {
+  private Optional<String> refusal(WrittenFiles.Entry file, int sent) {
+    if (!file.path().startsWith(FOLDER)) {
+      return Optional.of("only the files in the script's folder are");
+    } else if (isInEnvironment(file)) {
+      return Optional.of("environments and repositories are no results");
+    } else if (!file.plain()) {
       return Optional.of("only plain, readable files are");
+    } else if (KeyFiles.leadsToKey(file.path())) {
+      return Optional.of("keys never are");
     } else if (file.bytes() > ScriptLimits.MAX_FILE_BYTES) {
       return Optional.of("a file can have at most 2 GB");
-    } else if (kept >= ScriptLimits.MAX_FILES) {
+    } else if (sent >= ScriptLimits.MAX_FILES) {
       return Optional.of("a run keeps at most " + ScriptLimits.MAX_FILES + " files");
     }
     try {
-      ScriptFile.checkName(name);
+      ScriptFile.checkName(nameOf(file));
       return Optional.empty();
     } catch (TrainyardException e) {
       return Optional.of("a name needs up to 250 printable characters, without \\ and :");
     }
   }
 
-  private Map<Path, Version> list() throws IOException {
-    Map<Path, Version> found =
-        new TreeMap<>(Comparator.comparingInt(Path::getNameCount).thenComparing(Path::toString));
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-            // A junction of Windows is "other".
-            return attributes.isOther()
-                    || path.endsWith("__pycache__")
-                    || data.equals(Optional.of(path))
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path path, BasicFileAttributes file) {
-            found.put(
-                path, new Version(file.isRegularFile(), file.size(), file.lastModifiedTime()));
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path path, IOException e) {
-            found.put(path, new Version(false, 0, FileTime.fromMillis(0)));
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return found;
+  /** Returns empty if there are no files. */
+  Optional<UnsentFiles> asUnsent(String computer, Path folder) {
+    long bytes = files.values().stream().mapToLong(WrittenFiles.Entry::bytes).sum();
+    List<String> names =
+        ordered.stream()
+            .limit(UnsentFiles.MAX_NAMES)
+            .map(files::get)
+            .map(ScriptResults::nameOf)
+            .toList();
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new UnsentFiles(computer, folder.toString(), files.size(), bytes, names));
   }
 }

@@ -1,10 +1,12 @@
 package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.OwnerOnly;
+import io.trainyard.contract.internal.queue.ScriptWorkspace;
+import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.internal.script.ScriptHost;
 import io.trainyard.contract.internal.script.ScriptLaunch;
-import io.trainyard.contract.internal.script.ScriptSink;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
@@ -23,7 +25,6 @@ import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,8 +51,9 @@ final class ScriptSession implements TrainingSession, Runnable {
   private final TrainingSessionListener listener;
   private final ScriptResources resources;
   private final GpuLease gpus;
+  private final ScriptWorkspace workspace;
   private volatile boolean shuttingDown;
-  private @Nullable ScriptResults results;
+  private volatile boolean maySave;
 
   ScriptSession(
       AttemptSpec attempt,
@@ -64,6 +65,7 @@ final class ScriptSession implements TrainingSession, Runnable {
     this.listener = listener;
     this.resources = resources;
     this.gpus = gpus;
+    this.workspace = resources.workspaces().of(attempt.runId());
   }
 
   /** The master ends the run when it gets the end, so the outcome counts only if that fails. */
@@ -72,11 +74,13 @@ final class ScriptSession implements TrainingSession, Runnable {
     SessionOutcome outcome = new SessionOutcome.Stopped(0);
     try (gpus) {
       OwnerOnly.restrict(Files.createDirectories(resources.root()));
-      Path work = Files.createTempDirectory(Files.createDirectories(resources.workFolder()), "");
-      ScriptSink sink = resources.sinks().apply(attempt.runId());
-      listener.ready(resources.starts().apply(attempt.runId()));
-      if (begun.join()) {
-        host(work.toRealPath(), sink);
+      ResultSink sink = resources.sinkFor(workspace);
+      LockFile running =
+          workspace.occupy(Objects.requireNonNullElse(attempt.spec().name(), script.title()));
+      try (running) {
+        start(sink);
+      } finally {
+        sink.release();
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn("The script of run {} has failed", attempt.runId(), e);
@@ -89,32 +93,47 @@ final class ScriptSession implements TrainingSession, Runnable {
     }
   }
 
-  private void host(Path work, ScriptSink sink) throws IOException, InterruptedException {
-    try (ScriptHost host = ScriptHost.open(work.resolve("spool"), sink)) {
+  private void start(ResultSink sink) throws IOException, InterruptedException {
+    // A backup may have found no running script just before the workspace was occupied.
+    if (resources.workspaces().obstacle().isPresent()) {
+      throw new IOException(resources.computer() + " takes no further scripts for now.");
+    }
+    listener.ready(resources.starts().apply(attempt.runId()));
+    if (begun.join()) {
+      host(sink);
+    }
+  }
+
+  private void host(ResultSink sink) throws IOException, InterruptedException {
+    try (ScriptHost host = ScriptHost.open(workspace.spool(), sink)) {
       var unused =
           stopped.thenAcceptAsync(
-              host::stop, task -> NamedThreads.daemon("script-stop", task).start());
+              why -> {
+                if (maySave) {
+                  host.allow(ScriptWorkspaces.TIME_TO_SAVE);
+                }
+                host.stop(why);
+              },
+              task -> NamedThreads.daemon("script-stop", task).start());
       Steps steps = new Steps(host, stopped);
       ScriptEnd end =
           execute(
               new ScriptFolder(
-                  work, Objects.requireNonNull(script.job()), resources.archives(), steps));
+                  workspace.path().toRealPath(),
+                  Objects.requireNonNull(script.job()),
+                  resources.archives(),
+                  steps));
       gpus.close();
-      if (!host.finish(collect(end, steps), this::patience)) {
-        LOG.warn("The last output of run {} has not reached the master", attempt.runId());
+      if (!host.finish(collect(end, sink, steps), this::patience)) {
+        LOG.warn("The rest of run {} waits in {}", attempt.runId(), workspace.path());
       }
     }
   }
 
   /** Returns the end of the run, which is no success without its results. */
-  private ScriptEnd collect(ScriptEnd end, Steps steps) {
-    if (shuttingDown) {
-      return stopped.join();
-    }
+  private ScriptEnd collect(ScriptEnd end, ResultSink sink, Steps steps) {
     try {
-      if (results != null) {
-        results.collect(steps.host()::keep, steps::say);
-      }
+      sink.results(steps::say).forEach(steps.host()::keep);
       return end;
     } catch (IOException | RuntimeException e) {
       steps.say("The results cannot be collected: " + describe(e));
@@ -122,7 +141,7 @@ final class ScriptSession implements TrainingSession, Runnable {
     }
   }
 
-  /** The results outlast a night without the master, unless somebody wants the script gone. */
+  /** After this time without the master, the worker is free again, and the rest follows later. */
   private Duration patience() {
     Duration usual =
         stopped.isDone() ? ScriptLimits.NO_CONTACT : ScriptLimits.FAILURE_WITHOUT_CONTACT;
@@ -136,7 +155,7 @@ final class ScriptSession implements TrainingSession, Runnable {
       ScriptLaunch launch =
           new ScriptLaunch(
               python.command(script.command()), folder.folder(), variables(folder, python), null);
-      results = new ScriptResults(folder.folder(), folder.data());
+      new WrittenFiles(workspace).noteOriginals();
       folder.steps().checkStop();
       return folder.steps().host().run(launch);
     } catch (CancellationException e) {
@@ -181,16 +200,26 @@ final class ScriptSession implements TrainingSession, Runnable {
   @Override
   public void saveAndStop() {
     shuttingDown = true;
-    stop(
-        failed(
-            "was shut down while it ran the script. A script is not started again unless you retry it."));
+    stop(shutDown());
+  }
+
+  private ScriptEnd shutDown() {
+    return failed(
+        "was shut down while it ran the script. A script is not started again unless you retry it.");
   }
 
   @Override
   public void recheckPermission() {
     String person = Person.nameOf(attempt.spec().submittedBy());
-    if (!resources.allows(person)) {
-      stop(failed("no longer allows scripts of " + person + "."));
+    try {
+      if (!resources.allows(person)) {
+        stop(failed("no longer allows scripts of " + person + "."));
+      } else if (resources.workspaces().mustStop()) {
+        maySave = true;
+        stop(shutDown());
+      }
+    } catch (IOException e) {
+      LOG.warn("Whether the script must stop is unknown: {}", e.toString());
     }
   }
 

@@ -42,7 +42,7 @@ record Steps(ScriptHost host, CompletableFuture<ScriptEnd> stopped) {
 
   /** Throws unless the program succeeds. */
   void run(String purpose, ScriptLaunch launch) throws IOException, InterruptedException {
-    ScriptEnd end = host.run(launch);
+    ScriptEnd end = host.prepare(launch);
     checkStop();
     if (end.state() != RunState.SUCCEEDED) {
       throw new IOException(purpose + " has failed; the output says why.");

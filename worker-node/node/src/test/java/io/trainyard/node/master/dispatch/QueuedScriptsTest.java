@@ -34,6 +34,19 @@ class QueuedScriptsTest {
   }
 
   @Test
+  void aNearlyFullDiskTakesNoFurtherScriptButOtherRuns() {
+    ScriptOffer full = new ScriptOffer(List.of("alice"), List.of(), ScriptOffer.Obstacle.DISK_FULL);
+    workers.add(
+        TestHeartbeat.of(scenario.worker("worker"))
+            .build()
+            .on(new Computer("lab", 2, 1, null, 2).with(full)));
+    scenario.script("script", "alice", 0).submitted("network");
+
+    assertThat(plan()).containsExactly("network on worker");
+    assertThat(reason("script")).contains("nearly full", "`trainyard scripts files`");
+  }
+
+  @Test
   void theWorkersOfAComputerShareItsGpus() {
     computer("lab", 3, 1, "alice");
     scenario
@@ -76,7 +89,7 @@ class QueuedScriptsTest {
     List<ScriptOffer.Gpu> cards =
         IntStream.range(0, gpus).mapToObj(i -> new ScriptOffer.Gpu("" + i, "GPU", 1)).toList();
     Computer computer =
-        new Computer(name, 2, 1, null, 2).with(new ScriptOffer(List.of(people), cards));
+        new Computer(name, 2, 1, null, 2).with(new ScriptOffer(List.of(people), cards, null));
     for (int i = 1; i <= count; i++) {
       workers.add(TestHeartbeat.of(scenario.worker(name + "-worker-" + i)).build().on(computer));
     }

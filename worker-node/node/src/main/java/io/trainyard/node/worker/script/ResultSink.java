@@ -1,0 +1,89 @@
+package io.trainyard.node.worker.script;
+
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.queue.KeyFiles;
+import io.trainyard.contract.internal.queue.ScriptWorkspace;
+import io.trainyard.contract.internal.script.ScriptSink;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Deletes a file of a workspace only once its run has stored it, and tells the run what stays. It
+ * keeps no state, so a later worker can go on where a killed one has stopped.
+ */
+record ResultSink(ScriptSink master, ScriptWorkspace workspace, String computer)
+    implements ScriptSink {
+  @Override
+  public Optional<String> id() {
+    return master.id();
+  }
+
+  @Override
+  public ScriptReceipt report(ScriptReport report) {
+    return master.report(report);
+  }
+
+  @Override
+  public Map<String, Path> results(Consumer<String> leftOut) throws IOException {
+    return remaining().toSend(leftOut);
+  }
+
+  @Override
+  public void storeFile(String name, Path content) {
+    if (KeyFiles.leadsToKey(name)) {
+      throw new TrainyardException(ErrorCode.INVALID_REQUEST, "Keys are never sent.");
+    }
+    // After an interruption, the spool can name a file that is stored already.
+    if (Files.exists(content)) {
+      master.storeFile(name, content);
+      // If this fails, the file only counts as unsent.
+      var unused = content.toFile().delete();
+    }
+  }
+
+  /** The script may have deleted the original of what it has handed to {@code run.save}. */
+  @Override
+  public void refused(String name, Path content) throws IOException {
+    if (content.startsWith(workspace.spool()) && Files.exists(content)) {
+      Path kept = workspace.path().resolve("saved").resolve(name);
+      Files.createDirectories(Objects.requireNonNull(kept.getParent()));
+      PatientFiles.move(content, kept, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  @Override
+  public void end(ScriptEnd end) {
+    try {
+      remaining()
+          .asUnsent(computer, workspace.script())
+          .ifPresent(unsent -> report(new ScriptReport(List.of(), unsent)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    master.end(end);
+  }
+
+  /** Deletes the workspace if its run has all of it. */
+  void release() throws IOException {
+    if (!workspace.isPending() && new WrittenFiles(workspace).sweep().isEmpty()) {
+      workspace.delete();
+    }
+  }
+
+  private ScriptResults remaining() throws IOException {
+    return new ScriptResults(new WrittenFiles(workspace).sweep());
+  }
+}
