@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.codec.RecordCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -85,15 +84,13 @@ class GatewayTest extends RunningGateway {
   }
 
   @Test
-  void comparesProtocolsAndNotVersions() throws IOException {
-    int own = RecordCodec.NEWEST_PROTOCOL;
+  void admitsOnlyAComputerWithTheSameFormat() throws IOException {
+    int own = DataFormat.CURRENT;
 
-    assertThat(connectAs(new ProgramProtocol("0.9.1", own, own))).isNull();
-    assertThat(connectAs(new ProgramProtocol("1.0.0", own + 1, own))).isNull();
-    assertThat(connectAs(new ProgramProtocol("0.6.0", 3, 2))).isNull();
-    assertThat(connectAs(new ProgramProtocol("0.2.5", 2, 2)))
-        .contains("Trainyard 0.2.5", "upgrade this computer");
-    assertThat(connectAs(new ProgramProtocol("2.0.0", own + 2, own + 1)))
+    assertThat(connectAs(new ProgramProtocol("0.8.1", own, own))).isNull();
+    assertThat(connectAs(new ProgramProtocol("0.7.0", 4, 2)))
+        .contains("Trainyard 0.7.0", "upgrade this computer");
+    assertThat(connectAs(new ProgramProtocol("2.0.0", own + 1, own + 1)))
         .contains("Trainyard 2.0.0", "upgrade the sharing computer");
   }
 

@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,13 @@ public record ScriptService(
     if (Files.size(content) > ScriptLimits.MAX_FILE_BYTES) {
       throw new TrainyardException(
           ErrorCode.BODY_TOO_LARGE, "A file of a run can have at most 2 GB.");
+    }
+    List<ScriptFile> files = Objects.requireNonNull(run.script()).files();
+    if (files.size() >= ScriptLimits.MAX_FILES
+        && files.stream().noneMatch(file -> file.name().equals(name))) {
+      throw new TrainyardException(
+          ErrorCode.ILLEGAL_TRANSITION,
+          "A run can keep at most " + ScriptLimits.MAX_FILES + " files.");
     }
     archives.checkRoomFor(run, name, Files.size(content));
     BlobRecord blob =

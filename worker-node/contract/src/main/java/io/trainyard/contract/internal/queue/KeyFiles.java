@@ -8,7 +8,7 @@ public final class KeyFiles {
   private static final Pattern NAMES =
       Pattern.compile(
           "(?i)\\.env(rc|\\..*)?|.*\\.(env|pem|key|p12|pfx|ppk)|id_(rsa|dsa|ecdsa|ed25519).*"
-              + "|\\.(ssh|aws|azure|gnupg|kube|docker|pypirc|npmrc|git-credentials)|[._]netrc|(kaggle|credentials)\\.json");
+              + "|\\.(ssh|aws|azure|gnupg|kube|docker|pypirc|npmrc|git-credentials)|auth-header|[._]netrc|(kaggle|credentials)\\.json");
 
   private KeyFiles() {}
 

@@ -51,11 +51,12 @@ final class ProcessTree {
   void end(Duration grace) {
     long start = System.nanoTime();
     List<ProcessHandle> alive = withOrphans();
-    Set<ProcessHandle> asked = new HashSet<>();
+    // Not those that start later, with which the script may save.
+    Set<ProcessHandle> toAsk = new HashSet<>(alive);
     while (!alive.isEmpty() && System.nanoTime() - start < grace.plus(TIME_TO_KILL).toNanos()) {
       alive.stream()
           .filter(process -> !servesItsParent(process))
-          .filter(asked::add)
+          .filter(toAsk::remove)
           .forEach(ProcessHandle::destroy);
       if (System.nanoTime() - start > grace.toNanos()) {
         alive.forEach(ProcessHandle::destroyForcibly);

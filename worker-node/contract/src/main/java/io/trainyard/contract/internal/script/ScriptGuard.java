@@ -1,6 +1,5 @@
 package io.trainyard.contract.internal.script;
 
-import io.trainyard.contract.internal.file.LockFile;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -11,15 +10,12 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Ends the processes of a script when it is closed, and through a small JVM also when this process
@@ -30,10 +26,11 @@ final class ScriptGuard implements AutoCloseable {
   private final ProcessTree tree;
   private final Consumer<String> notices;
   private final Supplier<Duration> grace;
+  private final PrintWriter toList;
   private final Process guard;
   private final PrintWriter toGuard;
 
-  ScriptGuard(String mark, Path lock, Supplier<Duration> grace, Consumer<String> notices)
+  ScriptGuard(String mark, Path list, Supplier<Duration> grace, Consumer<String> notices)
       throws IOException {
     this.tree = new ProcessTree(mark);
     this.grace = grace;
@@ -43,16 +40,38 @@ final class ScriptGuard implements AutoCloseable {
     guard = builder.redirectOutput(Redirect.DISCARD).start();
     toGuard = new PrintWriter(guard.getOutputStream(), true, StandardCharsets.UTF_8);
     toGuard.println(mark);
-    toGuard.println(lock.toUri());
+    toList = new PrintWriter(Files.newOutputStream(list), true, StandardCharsets.UTF_8);
+    toList.println(mark);
   }
 
-  public static void main(String[] args) throws IOException, InterruptedException {
+  public static void main(String[] args) throws IOException {
     var fromHost = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     ProcessTree tree = new ProcessTree(Objects.requireNonNull(fromHost.readLine()));
-    Path lock = Path.of(URI.create(Objects.requireNonNull(fromHost.readLine())));
-    Optional<LockFile> unusedUntilExit = LockFile.acquire(lock, ProcessTree.GRACE);
     fromHost.lines().forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(tree::add));
     tree.end(ProcessTree.GRACE);
+  }
+
+  /**
+   * Ends the listed processes, which may still write if their guard is not done or was killed, too.
+   */
+  static void endListed(Path list) throws IOException {
+    List<String> lines =
+        Files.exists(list) ? Files.readAllLines(list, StandardCharsets.ISO_8859_1) : List.of();
+    if (!lines.isEmpty() && lines.get(0).startsWith(ScriptProcess.RUN_URL)) {
+      ProcessTree tree = new ProcessTree(lines.get(0));
+      Set<String> listed = Set.copyOf(lines);
+      ProcessHandle.allProcesses()
+          .filter(process -> listed.contains(identity(process)))
+          .forEach(tree::add);
+      tree.end(ProcessTree.GRACE);
+    }
+  }
+
+  /** The id alone can be that of another process by then. */
+  private static String identity(ProcessHandle process) {
+    return process.pid()
+        + " "
+        + process.info().startInstant().map(Instant::toString).orElse(UUID.randomUUID().toString());
   }
 
   /** The guard must survive the signals of a terminal. On Windows, it has a console of its own. */
@@ -79,7 +98,13 @@ final class ScriptGuard implements AutoCloseable {
   List<ProcessHandle> refresh() {
     List<ProcessHandle> alive = tree.refresh();
     told.retainAll(alive);
-    alive.stream().filter(told::add).forEach(process -> toGuard.println(process.pid()));
+    alive.stream()
+        .filter(told::add)
+        .forEach(
+            process -> {
+              toGuard.println(process.pid());
+              toList.println(identity(process));
+            });
     if (!guard.isAlive()) {
       notices.accept("The script's guard has ended, so it would go on if Trainyard were killed.");
     }
@@ -89,6 +114,7 @@ final class ScriptGuard implements AutoCloseable {
   @Override
   public void close() {
     tree.end(grace.get());
+    toList.close();
     guard.destroyForcibly();
   }
 }

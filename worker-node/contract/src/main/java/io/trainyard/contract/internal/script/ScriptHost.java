@@ -1,6 +1,5 @@
 package io.trainyard.contract.internal.script;
 
-import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
@@ -53,16 +52,18 @@ public final class ScriptHost implements AutoCloseable {
   }
 
   /**
-   * Delivers what a host has left behind. Returns false if its host lives, or as {@link #finish}.
+   * Ends and delivers what a host has left behind. Returns false if its host lives, or as {@link
+   * #finish}.
    */
   public static boolean deliver(Path folder, ScriptSink sink, Duration patience)
       throws IOException, InterruptedException {
-    Spool spool = LockFile.isHeld(Spool.guardLock(folder)) ? null : Spool.lock(folder).orElse(null);
+    Spool spool = Spool.lock(folder).orElse(null);
     if (spool == null) {
       return false;
     }
     try (SpoolSender sender = new SpoolSender(spool, sink)) {
-      for (Map.Entry<String, Path> file : sink.results(sink::notice).entrySet()) {
+      ScriptGuard.endListed(Spool.processList(folder));
+      for (Map.Entry<String, Path> file : sink.collectResults(sink::notice).entrySet()) {
         spool.addFile(file.getKey(), file.getValue());
       }
       sender.start(() -> {}, line -> {}, () -> {});
@@ -108,13 +109,15 @@ public final class ScriptHost implements AutoCloseable {
     }
   }
 
-  /** Ends the processes within 5 s, and later ones at once. {@link #run} returns this end. */
+  /**
+   * Ends the processes after their grace, and later ones at once. {@link #run} returns this end.
+   */
   public void stop(ScriptEnd why) {
     stopped.complete(why);
   }
 
   /** Gives the processes this much time between the request to end and being killed. */
-  public void allow(Duration timeToSave) {
+  public void setGrace(Duration timeToSave) {
     grace = timeToSave;
   }
 

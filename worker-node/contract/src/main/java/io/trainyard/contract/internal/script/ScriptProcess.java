@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** Runs a script once, and captures its output and its load. */
 record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
-  private static final String RUN_URL = "TRAINYARD_RUN_URL";
+  static final String RUN_URL = "TRAINYARD_RUN_URL";
   private static final int SECONDS_BETWEEN_LOADS = 5;
 
   /** Returns the exit code, once all of its processes have ended. */
@@ -34,7 +34,7 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
     try (ScriptGuard guard =
         new ScriptGuard(
             RUN_URL + "=" + relay,
-            Spool.guardLock(input.spool().folder()),
+            Spool.processList(input.spool().folder()),
             grace,
             input.notices())) {
       process = builder.start();

@@ -30,7 +30,7 @@ public interface ScriptSink {
    *
    * @param leftOut receives a sentence for each reason for which others are not sent
    */
-  default Map<String, Path> results(Consumer<String> leftOut) throws IOException {
+  default Map<String, Path> collectResults(Consumer<String> leftOut) throws IOException {
     return Map.of();
   }
 

@@ -60,9 +60,9 @@ final class Spool {
     return Optional.of(new Spool(folder.toAbsolutePath(), lock));
   }
 
-  /** The guard of the script holds it, also while it ends the script of a killed host. */
-  static Path guardLock(Path folder) {
-    return folder.resolve("guard");
+  /** Where the {@link ScriptGuard} lists the processes of the script. */
+  static Path processList(Path folder) {
+    return folder.resolve("processes");
   }
 
   Path folder() {

@@ -136,7 +136,7 @@ class ScriptHostTest {
               }
             }
           };
-      host.allow(PATIENCE);
+      host.setGrace(PATIENCE);
       var unused =
           host.run(
               new ScriptLaunch(

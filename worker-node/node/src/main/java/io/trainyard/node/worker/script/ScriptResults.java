@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The files that a script has written, in the order in which its run gets them. A run has room only
@@ -33,8 +34,13 @@ final class ScriptResults {
           "(?i).*\\.(pt|pth|pth\\.tar|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib)");
   private static final Pattern DATA =
       Pattern.compile("(?i)(.*/)?\\.?(data|datasets?|downloads?|cache)/.*");
+
+  /** The folder of an environment, a repository or a home of Trainyard, by a file that it has. */
   private static final Pattern ENVIRONMENT =
-      Pattern.compile("(.*/)(pyvenv\\.cfg|conda-meta/history|\\.git/HEAD)");
+      Pattern.compile(".*/(?=(pyvenv\\.cfg|conda-meta/history|auth-header)$)|.*/\\.git/(?=HEAD$)");
+
+  /** Where Hugging Face saves a login. */
+  private static final Pattern TOKEN = Pattern.compile(".*/(token|stored_tokens)");
 
   private final Map<Path, WrittenFiles.Entry> files;
   private final Set<String> environments = new HashSet<>();
@@ -44,8 +50,8 @@ final class ScriptResults {
     this.files = files;
     files.values().stream()
         .map(file -> ENVIRONMENT.matcher(file.path()))
-        .filter(Matcher::matches)
-        .map(found -> found.group(2).startsWith(".git") ? found.group(1) + ".git/" : found.group(1))
+        .filter(Matcher::lookingAt)
+        .map(Matcher::group)
         .filter(folder -> !folder.equals(FOLDER))
         .forEach(environments::add);
     Map<String, Integer> turns = new HashMap<>();
@@ -83,7 +89,9 @@ final class ScriptResults {
   }
 
   private boolean isInEnvironment(WrittenFiles.Entry file) {
-    return environments.stream().anyMatch(file.path()::startsWith);
+    String path = file.path();
+    return IntStream.range(0, path.length())
+        .anyMatch(at -> path.charAt(at) == '/' && environments.contains(path.substring(0, at + 1)));
   }
 
   private static String nameOf(WrittenFiles.Entry file) {
@@ -114,7 +122,7 @@ final class ScriptResults {
       return Optional.of("environments and repositories are no results");
     } else if (!file.plain()) {
       return Optional.of("only plain, readable files are");
-    } else if (KeyFiles.leadsToKey(file.path())) {
+    } else if (KeyFiles.leadsToKey(file.path()) || TOKEN.matcher(file.path()).matches()) {
       return Optional.of("keys never are");
     } else if (file.bytes() > ScriptLimits.MAX_FILE_BYTES) {
       return Optional.of("a file can have at most 2 GB");

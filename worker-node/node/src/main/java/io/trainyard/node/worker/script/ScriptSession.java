@@ -110,7 +110,7 @@ final class ScriptSession implements TrainingSession, Runnable {
           stopped.thenAcceptAsync(
               why -> {
                 if (maySave) {
-                  host.allow(ScriptWorkspaces.TIME_TO_SAVE);
+                  host.setGrace(ScriptWorkspaces.TIME_TO_SAVE);
                 }
                 host.stop(why);
               },
@@ -133,7 +133,7 @@ final class ScriptSession implements TrainingSession, Runnable {
   /** Returns the end of the run, which is no success without its results. */
   private ScriptEnd collect(ScriptEnd end, ResultSink sink, Steps steps) {
     try {
-      sink.results(steps::say).forEach(steps.host()::keep);
+      sink.collectResults(steps::say).forEach(steps.host()::keep);
       return end;
     } catch (IOException | RuntimeException e) {
       steps.say("The results cannot be collected: " + describe(e));

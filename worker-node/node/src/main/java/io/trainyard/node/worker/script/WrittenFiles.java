@@ -32,7 +32,7 @@ record WrittenFiles(ScriptWorkspace workspace) {
    * A file as it was listed.
    *
    * @param path from the workspace, with slashes
-   * @param plain false for a link, and for what cannot be read
+   * @param plain false for a link, and for what cannot be listed
    */
   record Entry(String path, boolean plain, long bytes, long changedNanos) {}
 

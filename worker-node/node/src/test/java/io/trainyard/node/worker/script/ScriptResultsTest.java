@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -109,7 +110,7 @@ class ScriptResultsTest {
 
   private void finish() throws Exception {
     try (ScriptHost host = ScriptHost.open(workspace().spool(), sink())) {
-      sink().results(said::add).forEach(host::keep);
+      sink().collectResults(said::add).forEach(host::keep);
       assertThat(host.finish(DONE, master.away ? Duration.ZERO : PATIENCE)).isEqualTo(!master.away);
     }
     sink().release();
@@ -157,7 +158,14 @@ class ScriptResultsTest {
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has neither such names nor links")
   void keysLinksAndWhatNoRunCanHaveStay() throws Exception {
-    write(".env", ".ssh/config", "at 12:30.pt", "../tmp/model.pt");
+    write(
+        ".env",
+        "hf/token",
+        "ty/auth-header",
+        "ty/cluster.json",
+        ".ssh/config",
+        "at 12:30.pt",
+        "../tmp/model.pt");
     Files.createSymbolicLink(
         workspace().script().resolve("link"), Files.writeString(home.resolve("token"), "secret"));
 
@@ -165,8 +173,16 @@ class ScriptResultsTest {
 
     assertThat(master.files).isEmpty();
     assertThat(Objects.requireNonNull(master.unsent).names())
-        .containsExactlyInAnyOrder(".env", ".ssh/config", "at 12:30.pt", "../tmp/model.pt", "link");
-    assertThat(said).contains("Not sent back, because keys never are: .env, .ssh/config");
+        .containsExactlyInAnyOrder(
+            "hf/token",
+            "ty/auth-header",
+            "ty/cluster.json",
+            ".env",
+            ".ssh/config",
+            "at 12:30.pt",
+            "../tmp/model.pt",
+            "link");
+    assertThat(said).contains("Not sent back, because keys never are: .env, .ssh/config, hf/token");
     assertThat(workspace().script().resolve("at 12:30.pt")).exists();
   }
 
@@ -176,7 +192,7 @@ class ScriptResultsTest {
     write("a.txt", "model.pt");
     try (ScriptHost host = ScriptHost.open(workspace().spool(), sink())) {
       host.keep("best.pt", Files.writeString(workspace().spool().resolve("1.content"), "the best"));
-      sink().results(said::add).forEach(host::keep);
+      sink().collectResults(said::add).forEach(host::keep);
       assertThat(host.finish(DONE, PATIENCE)).isTrue();
     }
     sink().release();
@@ -186,7 +202,50 @@ class ScriptResultsTest {
         .extracting(UnsentFiles::computer, UnsentFiles::folder, UnsentFiles::count)
         .containsExactly("laptop", workspace().script().toString(), 2L);
     assertThat(workspace().script().resolve("model.pt")).hasContent("model.pt");
-    assertThat(workspace().path().resolve("saved/best.pt")).hasContent("the best");
+    assertThat(
+            workspace()
+                .path()
+                .resolve("saved/" + Integer.toHexString("best.pt".hashCode()) + "-best.pt"))
+        .hasContent("the best");
+  }
+
+  @Test
+  void whatAScriptSavesItselfLeavesRoomForItsResults() throws Exception {
+    write("model.pt");
+    try (ScriptHost host = ScriptHost.open(workspace().spool(), sink())) {
+      for (int i = 0; i < ScriptLimits.MAX_FILES; i++) {
+        host.keep(
+            i + ".png",
+            Files.writeString(workspace().spool().resolve(i + ".content"), "a picture"));
+      }
+      sink().collectResults(said::add).forEach(host::keep);
+      assertThat(host.finish(DONE, PATIENCE)).isTrue();
+    }
+
+    assertThat(master.files).hasSize(151).containsKey("model.pt");
+    assertThat(Objects.requireNonNull(master.unsent).count()).isEqualTo(50);
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the script is for sh")
+  void aScriptThatHasOutlivedItsWorkerEndsBeforeItsFilesAreSent() throws Exception {
+    Process script =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "trap 'printf saved > model.pt; exit' TERM; echo; tail -f /dev/null & wait")
+            .directory(workspace().script().toFile())
+            .start();
+    assertThat(script.getInputStream().read()).isEqualTo('\n');
+    Files.write(
+        Files.createDirectories(workspace().spool()).resolve("processes"),
+        List.of(
+            "TRAINYARD_RUN_URL=" + UUID.randomUUID(),
+            script.pid() + " " + script.info().startInstant().orElseThrow()));
+
+    assertThat(ScriptHost.deliver(workspace().spool(), sink(), PATIENCE)).isTrue();
+
+    assertThat(master.files).containsEntry("model.pt", "saved");
   }
 
   @Test
