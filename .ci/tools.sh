@@ -6,7 +6,7 @@ install_test_tools() {
   local tool missing=()
   for tool in prometheus:prometheus promtool:prometheus docker-compose:docker-compose curl:curl python3:python3 node:nodejs npm:npm \
     ip:iproute2 mkfs.ext4:e2fsprogs setpriv:util-linux setsid:util-linux heif-enc:libheif-examples mogrify:imagemagick ffmpeg:ffmpeg \
-    faketime:faketime fakeroot:fakeroot objcopy:binutils zstd:zstd debootstrap:debootstrap "$@"; do
+    faketime:faketime fakeroot:fakeroot objcopy:binutils zstd:zstd debootstrap:debootstrap bwrap:bubblewrap "$@"; do
     command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
   done
   if [ ${#missing[@]} = 0 ]; then return; fi

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.internal.queue.Bubblewrap;
 import io.trainyard.contract.internal.queue.ScriptPermission;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunState;
@@ -70,6 +71,12 @@ class QueuedScriptIT {
     wheel("trainyard", "99", "");
     wheel("helper", "1", "Requires-Dist: trainyard\n");
     wheel("greedy", "1", "Requires-Dist: trainyard>=99\n");
+    wheel("base", "1", "");
+    wheel("base", "2", "");
+    wheel("httpx", "0.27", "Requires-Dist: base\n");
+    wheel("httpx", "0.28", "Requires-Dist: base>=2\n");
+    wheel("pandas", "2", "");
+    wheel("tqdm", "5", "");
     cluster =
         TestCluster.embedded(
             Map.of(
@@ -77,6 +84,8 @@ class QueuedScriptIT {
                 tools + ":" + python.getParent() + ":" + System.getenv("PATH"),
                 "PYTHONPATH",
                 packages,
+                "FAKE_TOKEN",
+                "the-owners",
                 "PIP_NO_INDEX",
                 "1",
                 "PIP_FIND_LINKS",
@@ -85,7 +94,7 @@ class QueuedScriptIT {
     assertThat(cluster.trainyard("scripts", "allow", "host").err()).contains("Nothing was allowed");
     assertThat(cluster.home().resolve("allowed-scripts")).doesNotExist();
     assertThat(cluster.succeed("scripts", "allow", "host", "--yes").out().lines())
-        .containsAll(ScriptPermission.WARNING);
+        .containsAll(ScriptPermission.warning(hasSandbox()));
   }
 
   @AfterAll
@@ -124,6 +133,36 @@ class QueuedScriptIT {
         .hasContent("theirs");
     assertThat(cluster.getJson("/api/v1/computers").at("/computers/0/scripts/gpus/1/name").asText())
         .isEqualTo("Fake Two");
+  }
+
+  @Test
+  void aScriptGetsItsPersonsSecretsAlsoInARetryAndNobodySeesThem() throws IOException {
+    String script =
+        "echo owner $FAKE_TOKEN; echo $MINE $1 | rev; cat $2/token >/dev/null || echo hidden; echo $MINE $1 >&2; exit 3";
+    String home = cluster.home().toString();
+
+    ShellCommand.Result first =
+        queue("--env", "MINE=my-value", "sh", "-c", script, "--wandb-key", "my-key", home);
+    ShellCommand.Result again = here("retry", "last");
+
+    assertThat(List.of(first.out(), again.out()))
+        .allSatisfy(out -> assertThat(out).contains("owner\n", "yek-ym eulav-ym", "*** ***"));
+    assertThat(first.out().contains("hidden")).isEqualTo(hasSandbox());
+    String run = "/api/v1/runs/" + last().runId();
+    assertThat(last().reason()).endsWith("after: *** ***");
+    for (String path : List.of(run, run + "/logs", "/api/v1/runs", "/api/v1/events")) {
+      assertThat(cluster.getJson(path).toString()).doesNotContain("my-value", "my-key");
+    }
+  }
+
+  @Test
+  void theClientsPackagesGiveWayToPinsAndTheScriptsPipIsFree() throws IOException {
+    Files.writeString(folder.resolve("requirements.txt"), "base==1\n");
+
+    ShellCommand.Result result =
+        queue("--env", "PYTHONPATH=", "sh", "-c", "pip freeze; echo build=$PIP_BUILD_CONSTRAINT");
+
+    assertThat(result.out().lines()).contains("base==1", "httpx==0.27", "build=");
   }
 
   @Test
@@ -173,13 +212,7 @@ class QueuedScriptIT {
     String run = startWithGrandchild();
     ProcessHandle grandchild = grandchildOf(run);
 
-    cluster.status().services().stream()
-        .filter(service -> service.kind() == ServiceKind.WORKER)
-        .forEach(
-            worker ->
-                ProcessHandle.of(Objects.requireNonNull(worker.pid()))
-                    .orElseThrow()
-                    .destroyForcibly());
+    workers().forEach(ProcessHandle::destroyForcibly);
 
     RunView ended = awaitEnd(run);
     assertThat(ended.state()).isEqualTo(RunState.FAILED);
@@ -216,13 +249,36 @@ class QueuedScriptIT {
   }
 
   private String startWithGrandchild() throws IOException {
-    ScriptRequest request = request(host, "echo 1 > saved; sh -c 'sleep 600 & echo pid $!; wait'");
+    ScriptRequest request = request(host, "echo 1 > saved; sh -c 'sleep 601 & echo begun; wait'");
     return host.client().scripts().begin(request, UUID.randomUUID().toString()).runId();
   }
 
   private static ProcessHandle grandchildOf(String run) {
-    return ProcessHandle.of(Long.parseLong(awaitLine(run, "pid ").substring("pid ".length())))
+    awaitLine(run, "begun");
+    // In a sandbox, the script knows its processes by other ids.
+    return await()
+        .until(
+            () ->
+                workers()
+                    .flatMap(ProcessHandle::descendants)
+                    .filter(it -> it.info().commandLine().orElse("").endsWith("sleep 601"))
+                    .findFirst(),
+            Optional::isPresent)
         .orElseThrow();
+  }
+
+  private static Stream<ProcessHandle> workers() {
+    return cluster.status().services().stream()
+        .filter(service -> service.kind() == ServiceKind.WORKER)
+        .map(worker -> ProcessHandle.of(Objects.requireNonNull(worker.pid())).orElseThrow());
+  }
+
+  private static boolean hasSandbox() {
+    try {
+      return Files.exists(Bubblewrap.find(System.getenv()).program());
+    } catch (IOException none) {
+      return false;
+    }
   }
 
   private ScriptRequest request(TeamMember person, String script) throws IOException {
@@ -230,7 +286,7 @@ class QueuedScriptIT {
     String id = person.client().scripts().storeArchive("unsent", zip, TransferProgress.NONE).id();
     return new ScriptRequest(
         new ScriptSpec(
-            List.of("sh", "-c", script), null, null, new ScriptJob(id, null, 0, null, null)),
+            List.of("sh", "-c", script), null, null, new ScriptJob(id, null, 0, null, null, null)),
         null,
         null);
   }

@@ -76,7 +76,7 @@ class ListedScriptsTest {
             RunState.FAILED,
             json ->
                 json.withObject("/script/spec")
-                    .putPOJO("job", new ScriptJob("a".repeat(64), null, 0, null, null)));
+                    .putPOJO("job", new ScriptJob("a".repeat(64), null, 0, null, null, null)));
 
     assertThat(commands(SCRIPT)).containsExactly("OPEN", "CANCEL", "EDIT");
     assertThat(commands(SampleScripts.run("s", RunState.FAILED)))

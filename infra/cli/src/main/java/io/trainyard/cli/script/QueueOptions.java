@@ -10,6 +10,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -28,9 +31,12 @@ final class QueueOptions {
   @Option(names = "--data", paramLabel = "FOLDER")
   private @Nullable Path data;
 
+  @Option(names = "--env", paramLabel = "NAME[=VALUE]")
+  private List<String> env = new ArrayList<>();
+
   void check() {
-    if (!wanted && (detach || gpus != 0 || data != null)) {
-      throw new UsageException("--gpus, --data and --detach need --queue.");
+    if (!wanted && (detach || gpus != 0 || data != null || !env.isEmpty())) {
+      throw new UsageException("--gpus, --data, --env and --detach need --queue.");
     } else if (gpus < 0 || gpus > ScriptLimits.MAX_GPUS) {
       throw new UsageException("--gpus must be from 0 to " + ScriptLimits.MAX_GPUS + ".");
     } else if (data != null && !Files.isDirectory(data)) {
@@ -42,16 +48,32 @@ final class QueueOptions {
   ScriptJob send(Path folder, QueuedScript output) throws IOException {
     Path given = data == null ? null : folder.resolve(data).normalize();
     Map<String, String> environment = output.context().terminal().console().environment();
+    Map<String, String> variables = variables(env, environment);
     SentFolder script = new SentFolder(folder, SentFolder.Rules.ofScript(environment, given));
     if (given == null) {
-      return new ScriptJob(upload(script, "the folder", output), null, gpus, null, null);
+      return new ScriptJob(upload(script, "the folder", output), null, gpus, null, null, variables);
     }
     String path = dataPath(folder, given, script);
     SentFolder files = new SentFolder(given, SentFolder.Rules.ofData());
     // The master forgets an unused archive after an hour, so the slow one goes first.
     String sentData = upload(files, "the data", output);
     output.messages().say("The script gets the data as the folder \"" + path + "\".");
-    return new ScriptJob(upload(script, "the folder", output), sentData, gpus, path, null);
+    return new ScriptJob(
+        upload(script, "the folder", output), sentData, gpus, path, null, variables);
+  }
+
+  static Map<String, String> variables(List<String> given, Map<String, String> shell) {
+    Map<String, String> variables = new HashMap<>();
+    for (String variable : given) {
+      String[] pair = variable.split("=", 2);
+      String value = pair.length == 2 ? pair[1] : shell.get(variable);
+      if (value == null) {
+        throw new UsageException(
+            "Your shell has no variable " + variable + ". Export it, or give --env NAME=VALUE.");
+      }
+      variables.put(pair[0], value);
+    }
+    return UsageException.ifRefused(() -> ScriptJob.checked(variables));
   }
 
   /** Data keeps its place in the folder. From elsewhere, it gets there under its own name. */

@@ -6,15 +6,20 @@ import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.ScriptOfferText;
 import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.internal.queue.Bubblewrap;
 import io.trainyard.contract.internal.queue.Gpus;
 import io.trainyard.contract.internal.queue.ScriptPermission;
+import io.trainyard.contract.internal.queue.ScriptPermission.Folder;
 import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.home.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,6 +39,8 @@ public final class ScriptsCommand extends ClusterCommand {
   @Command(name = "allow", mixinStandardHelpOptions = true)
   int allow(
       @Parameters(arity = "1..*", paramLabel = "NAME", descriptionKey = "names") List<String> given,
+      @Option(names = "--read", paramLabel = "FOLDER") @Nullable List<Path> read,
+      @Option(names = "--write", paramLabel = "FOLDER") @Nullable List<Path> write,
       @Option(names = "--yes") boolean yes)
       throws IOException {
     if (Files.exists(console().ownHome().remoteClusterFile())) {
@@ -41,12 +48,57 @@ public final class ScriptsCommand extends ClusterCommand {
           "This computer does not lend its cores, so it runs no scripts. That needs an invitation with --lend.");
     }
     List<String> names = checked(given);
-    ScriptPermission.WARNING.forEach(context.terminal()::printSentence);
-    String question = "Allow scripts of " + String.join(", ", names) + " on this computer?";
+    ScriptPermission before = permission();
+    List<Folder> folders = new ArrayList<>(before.folders());
+    add(folders, names, read, false);
+    add(folders, names, write, true);
+    Optional<String> failure = sandboxFailure();
+    failure.ifPresent(context.terminal()::printSentence);
+    ScriptPermission.warning(failure.isEmpty()).forEach(context.terminal()::printSentence);
+    List<String> all =
+        Stream.concat(before.people().stream(), names.stream()).distinct().sorted().toList();
+    // Those who were allowed in a sandbox would now run without one, too.
+    List<String> asked = failure.isPresent() && before.needsSandbox() ? all : names;
+    String question = "Allow scripts of " + String.join(", ", asked) + " on this computer?";
     if (!yes && !(console().isTerminal() && console().confirm(question))) {
       throw new UsageException("Nothing was allowed. Add --yes to confirm.");
     }
-    return save(Stream.concat(permission().people().stream(), names.stream()));
+    return save(new ScriptPermission(all, failure.isEmpty(), folders));
+  }
+
+  private void add(
+      List<Folder> folders, List<String> people, @Nullable List<Path> given, boolean writable)
+      throws IOException {
+    for (Path folder : Objects.requireNonNullElse(given, List.<Path>of())) {
+      Path real = checked(folder);
+      for (String person : people) {
+        folders.removeIf(old -> old.person().equals(person) && old.real().equals(real));
+        folders.add(new Folder(person, writable, folder.toAbsolutePath().normalize(), real));
+      }
+    }
+  }
+
+  private Path checked(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)
+        || (folder + "" + folder.toRealPath()).matches("(?s).*\\p{Cntrl}.*")) {
+      throw new UsageException(folder + " is not a folder with a printable name.");
+    }
+    Path real = folder.toRealPath();
+    Path keys = console().ownHome().folder().toRealPath();
+    if (keys.startsWith(real) || real.startsWith(keys)) {
+      throw new UsageException(
+          "Scripts must not see " + folder + ", because Trainyard keeps its keys in " + keys + ".");
+    }
+    return real;
+  }
+
+  private Optional<String> sandboxFailure() {
+    try {
+      var unused = Bubblewrap.find(console().environment());
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of("No sandbox works on this computer. " + e.getMessage());
+    }
   }
 
   @Command(name = "deny", mixinStandardHelpOptions = true)
@@ -54,31 +106,57 @@ public final class ScriptsCommand extends ClusterCommand {
       @Parameters(arity = "0..*", paramLabel = "NAME", descriptionKey = "names")
           @Nullable List<String> given)
       throws IOException {
-    List<String> allowed = permission().people();
+    ScriptPermission before = permission();
+    List<String> allowed = before.people();
     List<String> names = given == null ? allowed : checked(given);
     if (!allowed.containsAll(names)) {
       throw new UsageException(
           "Nothing has changed, because not all of these are allowed. " + sentence(allowed));
     }
-    return save(allowed.stream().filter(name -> !names.contains(name)));
+    return save(
+        new ScriptPermission(
+            allowed.stream().filter(name -> !names.contains(name)).toList(),
+            before.needsSandbox(),
+            before.folders().stream().filter(it -> !names.contains(it.person())).toList()));
   }
 
   @Override
   public Integer call() throws IOException {
-    ScriptOffer offer = new ScriptOffer(permission().people(), Gpus.find(console().environment()));
-    return answer(
-        offer,
-        sentence(offer.people()),
+    ScriptPermission permission = permission();
+    Optional<String> failure = sandboxFailure();
+    boolean refused =
+        failure.isPresent() && permission.needsSandbox() && !permission.people().isEmpty();
+    ScriptOffer offer =
+        new ScriptOffer(
+            refused ? List.of() : permission.people(), Gpus.find(console().environment()));
+    List<String> lines =
+        new ArrayList<>(
+            refused
+                ? List.of(
+                    "This computer refuses scripts, because you have allowed them only in a sandbox. Repair it, or agree again with `trainyard scripts allow NAME`.")
+                : sentences(permission));
+    lines.add(failure.orElse("Scripts run in a sandbox here."));
+    lines.add(
         "GPUs: "
             + (offer.gpus().isEmpty() ? "none that nvidia-smi shows" : ScriptOfferText.gpus(offer))
             + ".");
+    return answer(offer, lines.toArray(String[]::new));
   }
 
-  private int save(Stream<String> people) throws IOException {
-    List<String> names = people.distinct().sorted().toList();
-    PrivateFile.write(
-        permission().file(), names.stream().map(name -> name + "\n").collect(Collectors.joining()));
-    return answer(Map.of("people", names), sentence(names));
+  private int save(ScriptPermission permission) throws IOException {
+    PrivateFile.write(ScriptPermission.file(console().home().folder()), permission.text());
+    return answer(
+        Map.of("people", permission.people()), sentences(permission).toArray(String[]::new));
+  }
+
+  private static List<String> sentences(ScriptPermission permission) {
+    Stream<String> folders =
+        permission.folders().stream()
+            .map(
+                it ->
+                    "Those of %s can %s %s."
+                        .formatted(it.person(), it.writable() ? "change" : "read", it.path()));
+    return Stream.concat(Stream.of(sentence(permission.people())), folders).toList();
   }
 
   private static String sentence(List<String> people) {
@@ -97,8 +175,8 @@ public final class ScriptsCommand extends ClusterCommand {
         .toList();
   }
 
-  private ScriptPermission permission() {
-    return new ScriptPermission(console().home().folder());
+  private ScriptPermission permission() throws IOException {
+    return ScriptPermission.read(console().home().folder());
   }
 
   private Console console() {

@@ -19,7 +19,7 @@ public record ScriptOffer(List<String> people, List<Gpu> gpus) {
   /**
    * A graphics card.
    *
-   * @param id its index, by which CUDA_VISIBLE_DEVICES names it
+   * @param id its index or the name of a MIG device, by which CUDA_VISIBLE_DEVICES names it
    * @param memoryBytes 0 if the driver does not tell
    */
   public record Gpu(String id, String name, long memoryBytes) {}

@@ -1,6 +1,7 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.script.Secrets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param data the id of the zip file with its data; null without
  * @param dataPath where in the folder the script finds the data; null for "data"
  * @param bytes the sizes of the zip files by their ids, which the master fills in
+ * @param env the variables that its person passes; answers have "***" for each value
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ScriptJob(
@@ -21,7 +23,12 @@ public record ScriptJob(
     @Nullable String data,
     int gpus,
     @Nullable String dataPath,
-    @Nullable Map<String, Long> bytes) {
+    @Nullable Map<String, Long> bytes,
+    @Nullable Map<String, String> env) {
+  private static final int MAX_ENV_LENGTH = 32_000;
+  private static final String RESERVED =
+      "(?i)TRAINYARD_.*|HOME|PATH|MLFLOW_TRACKING_URI|CUDA_(VISIBLE_DEVICES|DEVICE_ORDER)";
+
   public ScriptJob {
     ScriptLimits.require(isHash(folder), "folder", "The folder must be the id of an archive.");
     ScriptLimits.require(
@@ -34,6 +41,40 @@ public record ScriptJob(
       ScriptFile.checkName(dataPath);
     }
     bytes = bytes == null ? null : Collections.unmodifiableMap(new TreeMap<>(bytes));
+    env = env == null || env.isEmpty() ? null : checked(env);
+  }
+
+  /** No refusal repeats a value, or a name that may be a mistyped value. */
+  public static Map<String, String> checked(Map<String, String> env) {
+    env.forEach(
+        (name, value) -> {
+          ScriptLimits.require(
+              name.matches("[A-Za-z_]\\w*") && value != null && value.indexOf(0) < 0,
+              "env",
+              "A variable needs a name of letters, digits and _, and a text as its value.");
+          ScriptLimits.require(
+              !name.matches(RESERVED), "env", "Trainyard sets " + name + " itself.");
+        });
+    ScriptLimits.require(
+        env.toString().length() <= MAX_ENV_LENGTH,
+        "env",
+        "The variables can have 32,000 characters together.");
+    return Collections.unmodifiableMap(new TreeMap<>(env));
+  }
+
+  public Map<String, String> variables() {
+    return env == null ? Map.of() : env;
+  }
+
+  ScriptJob masked() {
+    Map<String, String> names = new TreeMap<>(variables());
+    names.replaceAll((name, value) -> Secrets.MASK);
+    return new ScriptJob(folder, data, gpus, dataPath, bytes, names);
+  }
+
+  @Override
+  public String toString() {
+    return "ScriptJob[folder=%s, data=%s, env=%s]".formatted(folder, data, variables().keySet());
   }
 
   private static boolean isHash(@Nullable String id) {

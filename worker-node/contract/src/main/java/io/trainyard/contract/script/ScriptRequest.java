@@ -18,4 +18,8 @@ public record ScriptRequest(ScriptSpec script, @Nullable String name, @Nullable 
     tags = checked.tags();
     name = name == null || name.isEmpty() ? null : checked.name();
   }
+
+  public ScriptRequest masked() {
+    return new ScriptRequest(script.masked(), name, tags);
+  }
 }

@@ -2,6 +2,7 @@ package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.script.Secrets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +43,20 @@ public record ScriptSpec(
     command = List.copyOf(command);
   }
 
+  /** Returns it as everyone may see it. */
+  public ScriptSpec masked() {
+    List<String> words = Secrets.masked(command);
+    // A mask can be longer than its secret.
+    boolean fits = String.join(" ", words).length() <= MAX_COMMAND_LENGTH;
+    return new ScriptSpec(
+        fits ? words : List.of(Secrets.MASK), computer, commit, job == null ? null : job.masked());
+  }
+
   /** The name of its Python file, or else of its program, such as "train.py". */
   public String title() {
+    List<String> words = Secrets.masked(command);
     String file =
-        command.stream().filter(word -> word.endsWith(".py")).findFirst().orElse(command.get(0));
+        words.stream().filter(word -> word.endsWith(".py")).findFirst().orElse(words.get(0));
     String name =
         Words.printable(
             file.substring(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1));

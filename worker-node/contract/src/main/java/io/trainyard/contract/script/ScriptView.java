@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a run that only that of a script has.
  *
+ * @param spec without its secrets
  * @param config its settings; empty in a list of runs, as are the files
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -28,7 +29,7 @@ public record ScriptView(
   }
 
   public static ScriptView of(ScriptSpec spec) {
-    return new ScriptView(spec, Map.of(), ScriptSummary.NONE, List.of(), null);
+    return new ScriptView(spec.masked(), Map.of(), ScriptSummary.NONE, List.of(), null);
   }
 
   public ScriptView with(ScriptSummary newer) {

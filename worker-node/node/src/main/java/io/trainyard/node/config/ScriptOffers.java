@@ -1,6 +1,7 @@
 package io.trainyard.node.config;
 
 import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.internal.queue.Bubblewrap;
 import io.trainyard.contract.internal.queue.Gpus;
 import io.trainyard.contract.internal.queue.ScriptPermission;
 import io.trainyard.store.NamedThreads;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -17,25 +19,51 @@ import org.slf4j.LoggerFactory;
 public final class ScriptOffers implements Supplier<ScriptOffer> {
   private static final Logger LOG = LoggerFactory.getLogger(ScriptOffers.class);
 
-  private final ScriptPermission permission;
+  private final Path home;
+  private final Map<String, String> environment;
   private final CompletableFuture<List<ScriptOffer.Gpu>> gpus;
+  private volatile boolean sandboxFailed;
 
   /** Asks for the GPUs in the background, because a driver can take seconds to wake up. */
   public ScriptOffers(Path home, Map<String, String> environment) {
-    this.permission = new ScriptPermission(home);
+    this.home = home;
+    this.environment = environment;
     this.gpus =
         CompletableFuture.supplyAsync(
             () -> Gpus.find(environment), task -> NamedThreads.daemon("gpus", task).start());
+  }
+
+  public ScriptPermission permission() throws IOException {
+    return ScriptPermission.read(home);
+  }
+
+  /** After a failure, nobody is allowed here while the owner relies on a sandbox. */
+  public Optional<Bubblewrap> trySandbox() {
+    try {
+      Bubblewrap sandbox = Bubblewrap.find(environment);
+      sandboxFailed = false;
+      return Optional.of(sandbox);
+    } catch (IOException e) {
+      if (!sandboxFailed) {
+        LOG.warn("No sandbox for scripts works here: {}", e.getMessage());
+      }
+      sandboxFailed = true;
+      return Optional.empty();
+    }
   }
 
   /** Reads the permission anew, so that a change needs no restart. */
   @Override
   public ScriptOffer get() {
     try {
-      return new ScriptOffer(permission.people(), gpus.getNow(List.of()));
+      ScriptPermission permission = permission();
+      boolean refused = permission.needsSandbox() && sandboxFailed && trySandbox().isEmpty();
+      return new ScriptOffer(refused ? List.of() : permission.people(), gpus.getNow(List.of()));
     } catch (IOException e) {
       LOG.warn(
-          "No scripts are allowed, because {} cannot be read: {}", permission.file(), e.toString());
+          "No scripts are allowed, because {} cannot be read: {}",
+          ScriptPermission.file(home),
+          e.toString());
       return ScriptOffer.NONE;
     }
   }

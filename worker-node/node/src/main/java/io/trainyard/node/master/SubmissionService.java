@@ -116,7 +116,8 @@ public final class SubmissionService {
             Objects.requireNonNullElse(request.tags(), List.of()));
     return submitOnce(
         idempotencyKey,
-        request,
+        // An export has the hash, with which one could test guesses of a password.
+        request.masked(),
         () ->
             new NewRun(
                 spec, spec.dataset().replaceAll("\\.py$", ""), null, null, null, null, List.of()));

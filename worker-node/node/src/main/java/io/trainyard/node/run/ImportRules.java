@@ -1,6 +1,7 @@
 package io.trainyard.node.run;
 
 import io.trainyard.contract.internal.compat.ReleasedForm;
+import io.trainyard.contract.internal.script.Secrets;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.Checkpoint;
@@ -93,8 +94,8 @@ final class ImportRules {
     }
     ScriptSpec spec = script.spec();
     return new ScriptView(
-        new ScriptSpec(spec.command(), spec.computer(), spec.commit(), null),
-        script.config(),
+        new ScriptSpec(spec.command(), spec.computer(), spec.commit(), null).masked(),
+        Secrets.masked(script.config()),
         script.summary(),
         script.files(),
         script.exitCode());

@@ -2,6 +2,7 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.script.Secrets;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.journal.ScriptEvent;
@@ -81,7 +82,8 @@ final class ScriptRules {
   private static Transition update(
       RunEventContext context, ScriptView script, ScriptEvent.ScriptUpdated event) {
     Map<String, String> config = new HashMap<>(script.config());
-    config.putAll(Objects.requireNonNullElse(event.config(), Map.of()));
+    // Older versions recognised fewer secrets.
+    config.putAll(Secrets.masked(Objects.requireNonNullElse(event.config(), Map.of())));
     Map<String, ScriptFile> files = new TreeMap<>();
     Stream.concat(script.files().stream(), Stream.ofNullable(event.file()))
         .forEach(file -> files.put(file.name(), file));

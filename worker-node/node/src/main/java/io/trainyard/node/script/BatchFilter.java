@@ -1,6 +1,7 @@
 package io.trainyard.node.script;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.script.Secrets;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptPoint;
@@ -46,11 +47,8 @@ final class BatchFilter {
   /** Returns the settings that the run does not have yet. */
   Map<String, String> changedConfig(ScriptBatch batch) {
     Map<String, String> changed =
-        new TreeMap<>(Objects.requireNonNullElse(batch.config(), Map.of()));
+        new TreeMap<>(Secrets.masked(Objects.requireNonNullElse(batch.config(), Map.of())));
     Set<String> keys = new HashSet<>(config.keySet());
-    changed.replaceAll(
-        (key, value) ->
-            ScriptLimits.shortened(Secrets.masked(key, value), ScriptLimits.MAX_SETTING_LENGTH));
     changed
         .entrySet()
         .removeIf(

@@ -111,7 +111,8 @@ public final class ScriptArchives {
       throw new TrainyardException(
           ErrorCode.BODY_TOO_LARGE, "The folder of a script can have at most 200 MB.");
     }
-    ScriptJob sized = new ScriptJob(job.folder(), job.data(), job.gpus(), job.dataPath(), bytes);
+    ScriptJob sized =
+        new ScriptJob(job.folder(), job.data(), job.gpus(), job.dataPath(), bytes, job.env());
     return new ScriptRequest(
         new ScriptSpec(spec.command(), spec.computer(), spec.commit(), sized),
         request.name(),

@@ -49,7 +49,9 @@ public record ScriptService(
     implements Scripts {
   @Override
   public RunView begin(ScriptRequest request, @Nullable String person, @Nullable String key) {
-    Run run = submissions.as(person).submit(archives.checked(Secrets.masked(request), person), key);
+    // Only a worker needs secrets, to run a queued script.
+    ScriptRequest stored = request.script().job() == null ? request.masked() : request;
+    Run run = submissions.as(person).submit(archives.checked(stored, person), key);
     if (run.phase() instanceof RunPhase.Tracked
         && run.lastAttempt().orElseThrow().started() == null) {
       tracker.append(telemetry.start(run.id()));

@@ -91,7 +91,7 @@ public final class RunScenario {
   }
 
   public static RunSpec scriptSpec(String person, int gpus) {
-    ScriptJob job = new ScriptJob("0".repeat(64), null, gpus, null, null);
+    ScriptJob job = new ScriptJob("0".repeat(64), null, gpus, null, null, null);
     return RunSpec.of(
             new ScriptSpec(List.of("python", "train.py"), null, null, job), null, List.of())
         .by(person);

@@ -13,6 +13,9 @@ import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -65,13 +68,21 @@ class ScriptTransferTest {
     RunScenario there = clusters.there.scenario;
     Owner owner = there.worker("worker-1");
     there
-        .then(RunScenario.script(RUN, new ScriptJob("1".repeat(64), null, 1, null, null)))
+        .then(
+            RunScenario.script(
+                RUN, new ScriptJob("1".repeat(64), null, 1, null, null, Map.of("KEY", "private"))))
         .opened(RUN, 1)
         .claimed(RUN, owner)
         .then(RunScenario.end(RUN, RunState.FAILED, 3));
 
-    clusters.importFile(clusters.export(folder.resolve("queued.zip"), RUN));
+    Path export = clusters.export(folder.resolve("queued.zip"), RUN);
+    clusters.importFile(export);
 
+    try (FileSystem zip = FileSystems.newFileSystem(export)) {
+      assertThat(Files.readString(zip.getPath("runs", RUN, "run.json")))
+          .contains("KEY")
+          .doesNotContain("private");
+    }
     assertThat(clusters.here.scenario.run(RUN).state()).isEqualTo(RunState.FAILED);
     assertThat(clusters.here.scenario.run(RUN).job()).isEmpty();
     assertThat(clusters.storeHere.blobs).isEmpty();

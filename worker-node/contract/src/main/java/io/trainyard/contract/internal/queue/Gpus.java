@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks nvidia-smi for the GPUs of this computer. */
@@ -43,16 +44,34 @@ public final class Gpus {
   }
 
   static List<Gpu> parse(String csv, @Nullable String visible) {
-    List<String> chosen = visible == null ? null : List.of(visible.strip().split(" *, *"));
-    return csv.lines()
-        .map(line -> LINE.matcher(line.strip()))
-        .filter(Matcher::matches)
+    List<Matcher> cards =
+        csv.lines().map(line -> LINE.matcher(line.strip())).filter(Matcher::matches).toList();
+    Stream<Gpu> chosen =
+        visible == null || cards.isEmpty()
+            ? cards.stream().map(Gpus::gpu)
+            : Stream.of(visible.strip().split(" *, *"))
+                .map(entry -> named(entry, cards))
+                .takeWhile(named -> named.size() == 1)
+                .flatMap(List::stream);
+    return chosen.distinct().limit(ScriptLimits.MAX_GPUS).toList();
+  }
+
+  /** CUDA takes an index, the start of a UUID or a MIG device, and stops at any other entry. */
+  private static List<Gpu> named(String entry, List<Matcher> cards) {
+    if (entry.matches("MIG-[\\w/-]{1,80}")) {
+      return List.of(new Gpu(entry, "MIG device", 0));
+    }
+    return cards.stream()
         .filter(
-            line ->
-                chosen == null || chosen.contains(line.group(1)) || chosen.contains(line.group(2)))
-        .map(line -> new Gpu(line.group(1), Words.safe(line.group(3)), bytes(line.group(4))))
-        .limit(ScriptLimits.MAX_GPUS)
+            card ->
+                card.group(1).equals(entry)
+                    || (entry.startsWith("GPU-") && card.group(2).startsWith(entry)))
+        .map(Gpus::gpu)
         .toList();
+  }
+
+  private static Gpu gpu(Matcher card) {
+    return new Gpu(card.group(1), Words.safe(card.group(3)), bytes(card.group(4)));
   }
 
   private static long bytes(@Nullable String mebibytes) {

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ final class BatchCutter {
   private final String secret;
   private final Consumer<String> notices;
   private Metric.@Nullable WorkerLoad load;
+  private volatile UnaryOperator<String> secrets = UnaryOperator.identity();
   private boolean due;
   private int bytes;
   private long sequence;
@@ -128,8 +130,12 @@ final class BatchCutter {
     windowStart = System.nanoTime();
   }
 
+  void hide(UnaryOperator<String> masking) {
+    secrets = masking;
+  }
+
   String hidden(String text) {
-    return text.replace(secret, "***");
+    return secrets.apply(text.replace(secret, Secrets.MASK));
   }
 
   private void makeRoom(Object part) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.cluster.ScriptOffer.Gpu;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GpusTest {
   private static final String LIST =
@@ -21,6 +23,22 @@ class GpusTest {
     assertThat(Gpus.parse(LIST, "1")).extracting(Gpu::id).containsExactly("1");
     assertThat(Gpus.parse(LIST, "GPU-a")).extracting(Gpu::id).containsExactly("0");
     assertThat(Gpus.parse(LIST, "")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GPU-89, 0",
+    "GPU-8, ''",
+    "'1,0', 1 0",
+    "'1,-1,0', 1",
+    "'0,0', 0",
+    "MIG-5c/1/0, MIG-5c/1/0"
+  })
+  void theVariableIsReadAsCudaReadsIt(String visible, String ids) {
+    String list = "0, GPU-8932f937, A100, 1\n1, GPU-8c1d, A100, 1";
+
+    assertThat(String.join(" ", Gpus.parse(list, visible).stream().map(Gpu::id).toList()))
+        .isEqualTo(ids);
   }
 
   @Test

@@ -23,7 +23,7 @@ record GpuLease(Map<String, FileChannel> locks) implements AutoCloseable {
     try {
       for (int i = 0; i < gpus.size() && lease.locks.size() < count; i++) {
         String id = gpus.get(i).id();
-        FileChannel file = ScriptCache.openLocks(folder.resolve(id + ".lock"));
+        FileChannel file = ScriptCache.openLocks(folder.resolve(id.replace('/', '-') + ".lock"));
         lease.locks.put(id, file);
         if (ScriptCache.tryLock(file, 0, false) == null) {
           file.close();
@@ -41,13 +41,8 @@ record GpuLease(Map<String, FileChannel> locks) implements AutoCloseable {
     return Optional.of(lease);
   }
 
-  /** CUDA then counts as nvidia-smi does. Windows would take an empty variable for none at all. */
-  Map<String, String> variables() {
-    return Map.of(
-        "CUDA_DEVICE_ORDER",
-        "PCI_BUS_ID",
-        "CUDA_VISIBLE_DEVICES",
-        locks.isEmpty() ? "-1" : String.join(",", locks.keySet()));
+  List<String> ids() {
+    return List.copyOf(locks.keySet());
   }
 
   @Override

@@ -77,9 +77,18 @@ record OwnClient(Path folder, List<String> dependencies) {
     Map<String, String> variables = new HashMap<>();
     String path = inherited.getOrDefault("PYTHONPATH", "");
     variables.put("PYTHONPATH", folder + (path.isEmpty() ? "" : File.pathSeparator + path));
-    for (String name : List.of("PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT")) {
-      variables.put(name, (constraint().toUri() + " " + inherited.getOrDefault(name, "")).strip());
-    }
+    variables.put("PIP_CONSTRAINT", constrained("PIP_CONSTRAINT", inherited));
     return variables;
+  }
+
+  /** Not for the script, because pip refuses this variable beside --no-build-isolation. */
+  Map<String, String> buildVariables(Map<String, String> inherited) {
+    return inherited.containsKey("PIP_NO_BUILD_ISOLATION")
+        ? Map.of()
+        : Map.of("PIP_BUILD_CONSTRAINT", constrained("PIP_BUILD_CONSTRAINT", inherited));
+  }
+
+  private String constrained(String name, Map<String, String> inherited) {
+    return (constraint().toUri() + " " + inherited.getOrDefault(name, "")).strip();
   }
 }

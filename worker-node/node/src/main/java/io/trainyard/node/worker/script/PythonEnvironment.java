@@ -1,45 +1,38 @@
 package io.trainyard.node.worker.script;
 
-import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.contract.internal.queue.Programs;
-import io.trainyard.contract.internal.script.ScriptLaunch;
-import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.internal.queue.Bubblewrap.Access;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * The Python of a script: a cached virtual environment if its folder has a requirements.txt, and
  * otherwise that of the computer.
  *
- * @param variables what the script gets besides those of the worker
+ * @param variables what the script gets besides those of its enclosure
  * @param python empty if the computer has none
  */
-record PythonEnvironment(Map<String, String> variables, Optional<Path> python) {
+record PythonEnvironment(
+    Enclosure enclosure, Map<String, String> variables, Optional<Path> python) {
   private static final boolean WINDOWS = File.separatorChar == '\\';
-  private static final List<String> NAMES =
-      WINDOWS ? List.of("py", "python", "python3") : List.of("python3", "python", "py");
-  private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(30);
-  private static final int KEY_LENGTH = 16;
 
-  static PythonEnvironment prepare(
-      ScriptFolder script, ScriptCache cache, Map<String, String> inherited)
+  static PythonEnvironment prepare(ScriptFolder script, ScriptCache cache, Enclosure enclosure)
       throws IOException, InterruptedException {
     OwnClient client = OwnClient.unpack(script.work().resolve("client"));
-    Optional<Path> found =
-        NAMES.stream().flatMap(name -> Programs.find(name, inherited).stream()).findFirst();
-    PythonEnvironment plain = new PythonEnvironment(client.variables(inherited), found);
+    enclosure.allow(Access.READ, client.folder());
+    PythonEnvironment none =
+        new PythonEnvironment(enclosure, client.variables(enclosure.variables()), Optional.empty());
+    PythonEnvironment plain =
+        enclosure.python().map(it -> none.with(Path.of(it.executable()), Map.of())).orElse(none);
     Path file = script.folder().resolve("requirements.txt");
     if (!Files.isRegularFile(file)) {
       return plain;
@@ -47,80 +40,90 @@ record PythonEnvironment(Map<String, String> variables, Optional<Path> python) {
     Requirements requirements = Requirements.parse(Files.readAllBytes(file));
     Path folder =
         cache.get(
-            plain.key(requirements, client, script.job()),
-            entry -> {
-              script
-                  .steps()
-                  .say(
-                      "Making an environment for requirements.txt, which this computer then keeps.");
-              plain.run(
-                  script, "Making a virtual environment", List.of("-m", "venv", entry.toString()));
-              plain.in(entry, inherited).install(script, requirements, client);
-            },
+            plain.key(requirements, client, script),
+            entry -> plain.make(entry, script, requirements, client),
             script.steps().waiting("Another worker of this computer is making the environment."));
-    return plain.in(folder, inherited);
+    return plain.in(folder);
   }
 
-  /** It is short, because Windows limits the length of paths. */
-  private String key(Requirements requirements, OwnClient client, ScriptJob job)
+  private String key(Requirements requirements, OwnClient client, ScriptFolder script)
       throws IOException {
-    String version = Programs.output(new ProcessBuilder(required(), "-VV"), VERSION_TIMEOUT);
-    List<?> parts =
-        List.of(
-            required(),
-            version,
-            client.dependencies(),
-            requirements.lines(),
-            requirements.local() ? job.folder() : "");
+    Map<String, String> ofPip = new TreeMap<>(script.job().variables());
+    String lines = requirements.lines().toString();
+    ofPip.keySet().removeIf(name -> !name.startsWith("PIP_") && !lines.contains("${" + name + "}"));
     return "env-"
-        + HexFormat.of()
-            .formatHex(Digests.sha256().digest(Json.bytes(parts)))
-            .substring(0, KEY_LENGTH);
+        + ScriptCache.shortHash(
+            List.of(
+                required(),
+                enclosure.python().orElseThrow().version(),
+                client.dependencies(),
+                requirements.lines(),
+                ofPip,
+                requirements.local() ? script.job().folder() : ""));
   }
 
-  private PythonEnvironment in(Path environment, Map<String, String> inherited) {
-    Path programs = environment.resolve(WINDOWS ? "Scripts" : "bin");
+  private PythonEnvironment in(Path environment) {
+    enclosure.allow(Access.WRITE, environment);
+    return with(
+        environment.resolve(WINDOWS ? "Scripts/python.exe" : "bin/python"),
+        Map.of("VIRTUAL_ENV", environment.toString()));
+  }
+
+  /** The programs beside this Python, such as torchrun, come first. */
+  private PythonEnvironment with(Path program, Map<String, String> further) {
+    Map<String, String> inherited = enclosure.variables();
     String path =
         inherited.keySet().stream().filter("PATH"::equalsIgnoreCase).findFirst().orElse("PATH");
     Map<String, String> activated = new HashMap<>(variables);
-    activated.put("VIRTUAL_ENV", environment.toString());
-    activated.put(path, programs + File.pathSeparator + inherited.getOrDefault(path, ""));
-    return new PythonEnvironment(
-        activated, Optional.of(programs.resolve(WINDOWS ? "python.exe" : "python")));
+    activated.putAll(further);
+    activated.put(
+        path, program.getParent() + File.pathSeparator + inherited.getOrDefault(path, ""));
+    return new PythonEnvironment(enclosure, activated, Optional.of(program));
   }
 
-  /** In two steps, because pip wants hashes for all packages if the file has one. */
-  private void install(ScriptFolder script, Requirements requirements, OwnClient client)
+  /**
+   * Installs in two steps, because pip wants hashes for all packages if the file has one. The
+   * second only adds what is missing, in versions that fit those of the first.
+   */
+  private void make(Path entry, ScriptFolder script, Requirements requirements, OwnClient client)
       throws IOException, InterruptedException {
-    // Beside the original, so that its paths keep their meaning.
+    script
+        .steps()
+        .say("Making an environment for requirements.txt, which this computer then keeps.");
+    // Beside the original, so that its paths keep their meaning; and before the script's code can
+    // put a link there.
     Path file =
         Files.write(script.folder().resolve(".trainyard-requirements.txt"), requirements.lines());
-    pip(script, "Installing requirements.txt", List.of("-r", file.toString()));
+    PythonEnvironment made = in(entry);
+    enclosure.prepare(
+        "Making a virtual environment", List.of(required(), "-m", "venv", "" + entry), variables);
+    made.pip("Installing requirements.txt", client, List.of("-r", file.toString()));
     PatientFiles.delete(file);
-    pip(script, "Installing what Trainyard's client needs", client.dependencies());
+    InstalledPackages installed = InstalledPackages.in(entry);
+    Path pins = Files.write(client.folder().resolve("installed.txt"), installed.pins());
+    List<String> missing = client.dependencies().stream().filter(installed::lacks).toList();
+    if (!missing.isEmpty()) {
+      Stream<String> options = Stream.of("--prefer-binary", "-c", pins.toString());
+      made.pip(
+          "Installing what Trainyard's client needs",
+          client,
+          Stream.concat(options, missing.stream()).toList());
+    }
   }
 
-  private void pip(ScriptFolder script, String purpose, List<String> packages)
+  private void pip(String purpose, OwnClient client, List<String> packages)
       throws IOException, InterruptedException {
     Stream<String> install =
-        Stream.of("-m", "pip", "install", "--no-input", "--disable-pip-version-check");
-    run(script, purpose, Stream.concat(install, packages.stream()).toList());
+        Stream.of(required(), "-m", "pip", "install", "--no-input", "--disable-pip-version-check");
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(client.buildVariables(enclosure.variables()));
+    enclosure.prepare(purpose, Stream.concat(install, packages.stream()).toList(), all);
   }
 
-  private void run(ScriptFolder script, String purpose, List<String> arguments)
-      throws IOException, InterruptedException {
-    List<String> command = Stream.concat(Stream.of(required()), arguments.stream()).toList();
-    script.steps().run(purpose, new ScriptLaunch(command, script.folder(), variables, null));
-  }
-
-  /** Java would look for the program in the worker's PATH, and so miss those of the environment. */
   List<String> command(List<String> given) throws IOException {
     List<String> command = new ArrayList<>(given);
-    String name = given.get(0);
-    if (NAMES.contains(name.replaceFirst("\\.exe$", ""))) {
+    if (InstalledPython.NAMES.contains(given.get(0).replaceFirst("\\.exe$", ""))) {
       command.set(0, required());
-    } else if (!name.contains("/")) {
-      Programs.find(name, variables).ifPresent(program -> command.set(0, program.toString()));
     }
     return command;
   }

@@ -1,31 +1,36 @@
 package io.trainyard.node.worker.script;
 
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data and the environments that the workers of a computer share. An entry is a folder, a file
- * of locks, and a file with its size that is written last. Beyond the limit, the entries go that
- * were unused for longest. For the thread of one script, which holds its entries until it closes.
+ * The data, environments and downloads that the workers of a computer share. Each person has
+ * entries of their own, because a script can change them. An entry is a folder, a file of locks,
+ * and a file with its size that is written last. Beyond the limit, the entries go that were unused
+ * for longest. For the thread of one script, which holds its entries until it closes.
  */
 final class ScriptCache implements Closeable {
   static final long MAX_BYTES = 30_000_000_000L;
@@ -37,6 +42,7 @@ final class ScriptCache implements Closeable {
 
   private final Path root;
   private final long maxBytes;
+  private final String person;
   private final Map<String, FileChannel> held = new HashMap<>();
 
   /** Fills the empty folder of an entry. */
@@ -49,12 +55,26 @@ final class ScriptCache implements Closeable {
     void pause() throws InterruptedException;
   }
 
-  ScriptCache(Path root, long maxBytes) {
+  ScriptCache(Path root, long maxBytes, String person) {
+    this.person = shortHash(person);
     this.root = root;
     this.maxBytes = maxBytes;
   }
 
-  Path get(String key, Filler filler, Pause waiting) throws IOException, InterruptedException {
+  /** It is short, because Windows limits the length of paths. */
+  static String shortHash(Object value) {
+    return HexFormat.of().formatHex(Digests.sha256().digest(Json.bytes(value)), 0, 8);
+  }
+
+  /** The folder in which scripts keep what they download, such as pretrained models. */
+  Path downloads(Pause waiting) throws IOException, InterruptedException {
+    Path folder = get("downloads", empty -> {}, waiting);
+    measure(folder);
+    return folder;
+  }
+
+  Path get(String name, Filler filler, Pause waiting) throws IOException, InterruptedException {
+    String key = name + "-" + person;
     FileChannel locks = openLocks(root.resolve(key + LOCK));
     held.put(key, locks);
     lock(locks, IN_USE, waiting);
@@ -85,14 +105,24 @@ final class ScriptCache implements Closeable {
     delete(key);
     Path folder = Files.createDirectories(root.resolve(key));
     filler.fill(folder);
-    try (Stream<Path> files = Files.walk(folder)) {
-      long bytes =
-          files
-              .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-              .mapToLong(file -> file.toFile().length())
-              .sum();
-      Files.writeString(root.resolve(key + SIZE), Long.toString(bytes));
+    measure(folder);
+  }
+
+  /** Another script of the person may be changing the folder. */
+  private void measure(Path folder) throws IOException {
+    Path size = Files.createTempFile(root, "size", ".part");
+    Files.writeString(size, Long.toString(bytesOf(folder.toFile())));
+    PatientFiles.move(size, root.resolve(folder.getFileName() + SIZE), ATOMIC_MOVE);
+  }
+
+  private static long bytesOf(File file) {
+    if (Files.isSymbolicLink(file.toPath())) {
+      return 0;
     }
+    File[] content = file.listFiles();
+    return content == null
+        ? file.length()
+        : Stream.of(content).mapToLong(ScriptCache::bytesOf).sum();
   }
 
   /** Also deletes what a failure has left unfinished. */

@@ -1,13 +1,15 @@
 package io.trainyard.node.worker.script;
 
-import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.internal.queue.ScriptPermission;
 import io.trainyard.contract.internal.script.ScriptSink;
+import io.trainyard.node.config.ScriptOffers;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * What all scripts of a worker share.
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
 public record ScriptResources(
     String workerId,
     Path root,
-    Supplier<ScriptOffer> offers,
+    ScriptOffers offers,
     Archives archives,
     Function<String, TrainingStart> starts,
     Function<String, ScriptSink> sinks) {
@@ -38,7 +40,23 @@ public record ScriptResources(
     return root.resolve("work").resolve(workerId);
   }
 
-  ScriptCache cache() {
-    return new ScriptCache(root.resolve("cache"), ScriptCache.MAX_BYTES);
+  /** Returns empty if none works, and the owner has agreed to scripts without one. */
+  Optional<Sandbox> sandbox(String person) throws IOException {
+    ScriptPermission permission = offers.permission();
+    List<Path> homes = List.of(Path.of(System.getProperty("user.home")), root);
+    Optional<Sandbox> sandbox = offers.trySandbox().map(found -> new Sandbox(found, homes));
+    if (sandbox.isEmpty() && permission.needsSandbox()) {
+      throw new IOException("Its sandbox has stopped working.");
+    }
+    for (ScriptPermission.Folder folder : permission.folders()) {
+      if (sandbox.isPresent() && folder.person().equals(person)) {
+        sandbox.get().show(folder);
+      }
+    }
+    return sandbox;
+  }
+
+  ScriptCache cache(String person) {
+    return new ScriptCache(root.resolve("cache"), ScriptCache.MAX_BYTES, person);
   }
 }

@@ -1,10 +1,7 @@
 package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.internal.script.ScriptHost;
-import io.trainyard.contract.internal.script.ScriptLaunch;
-import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
-import java.io.IOException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -38,14 +35,5 @@ record Steps(ScriptHost host, CompletableFuture<ScriptEnd> stopped) {
       stopped.thenRun(() -> {}).completeOnTimeout(null, PAUSE_SECONDS, TimeUnit.SECONDS).join();
       checkStop();
     };
-  }
-
-  /** Throws unless the program succeeds. */
-  void run(String purpose, ScriptLaunch launch) throws IOException, InterruptedException {
-    ScriptEnd end = host.run(launch);
-    checkStop();
-    if (end.state() != RunState.SUCCEEDED) {
-      throw new IOException(purpose + " has failed; the output says why.");
-    }
   }
 }

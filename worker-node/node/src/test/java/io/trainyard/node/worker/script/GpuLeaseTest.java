@@ -18,12 +18,12 @@ class GpuLeaseTest {
     try (GpuLease first = GpuLease.take(folder, GPUS, 1).orElseThrow()) {
       assertThat(GpuLease.take(folder, GPUS, 2)).isEmpty();
       try (GpuLease second = GpuLease.take(folder, GPUS, 1).orElseThrow()) {
-        assertThat(first.variables()).containsEntry("CUDA_VISIBLE_DEVICES", "0");
-        assertThat(second.variables()).containsEntry("CUDA_VISIBLE_DEVICES", "1");
+        assertThat(first.ids()).containsExactly("0");
+        assertThat(second.ids()).containsExactly("1");
       }
     }
     try (GpuLease both = GpuLease.take(folder, GPUS, 2).orElseThrow()) {
-      assertThat(both.variables()).containsEntry("CUDA_VISIBLE_DEVICES", "0,1");
+      assertThat(both.ids()).containsExactly("0", "1");
     }
   }
 }

@@ -24,13 +24,13 @@ class ScriptCacheTest {
     use("c", 4);
 
     assertThat(filled).containsExactly("a", "b", "c");
-    assertThat(root.resolve("a")).exists();
-    assertThat(root.resolve("b")).doesNotExist();
+    assertThat(entry("a", "")).exists();
+    assertThat(entry("b", "")).doesNotExist();
   }
 
   @Test
   void anEntryInUseStays() throws Exception {
-    try (ScriptCache running = new ScriptCache(root, 25)) {
+    try (ScriptCache running = new ScriptCache(root, 25, "alice")) {
       Path large =
           running.get("large", entry -> Files.write(entry.resolve("file"), new byte[30]), () -> {});
       use("a", 1);
@@ -41,7 +41,7 @@ class ScriptCacheTest {
 
   @Test
   void anUnfinishedEntryIsMadeAgain() throws Exception {
-    try (ScriptCache cache = new ScriptCache(root, 25)) {
+    try (ScriptCache cache = new ScriptCache(root, 25, "alice")) {
       assertThatThrownBy(
               () -> cache.get("a", entry -> Files.copy(root.resolve("missing"), entry), () -> {}))
           .isInstanceOf(IOException.class);
@@ -51,8 +51,24 @@ class ScriptCacheTest {
     assertThat(filled).containsExactly("a");
   }
 
+  @Test
+  void downloadsCountForTheLimit() throws Exception {
+    for (int script = 0; script < 2; script++) {
+      try (ScriptCache cache = new ScriptCache(root, 25, "alice")) {
+        Files.write(cache.downloads(() -> {}).resolve("model"), new byte[20]);
+      }
+    }
+    use("b", 2);
+
+    assertThat(entry("downloads", "")).doesNotExist();
+  }
+
+  private Path entry(String key, String suffix) {
+    return root.resolve(key + "-" + ScriptCache.shortHash("alice") + suffix);
+  }
+
   private void use(String key, int second) throws Exception {
-    try (ScriptCache cache = new ScriptCache(root, 25)) {
+    try (ScriptCache cache = new ScriptCache(root, 25, "alice")) {
       cache.get(
           key,
           entry -> {
@@ -61,6 +77,6 @@ class ScriptCacheTest {
           },
           () -> {});
     }
-    Files.setLastModifiedTime(root.resolve(key + ".size"), FileTime.fromMillis(1000L * second));
+    Files.setLastModifiedTime(entry(key, ".size"), FileTime.fromMillis(1000L * second));
   }
 }

@@ -4,7 +4,8 @@ routes:
     summary: Begin the run of a script
     description: >-
       Creates the run of a user's own script. Without a `job`, it is RUNNING at once, and the caller
-      reports for it. With one, it waits for a computer that runs scripts.
+      reports for it. With one, it waits for a computer that runs scripts. `job.env` has
+      variables for the script, whose values no answer shows.
     request:
       headers:
         {{> idempotency-key}}
