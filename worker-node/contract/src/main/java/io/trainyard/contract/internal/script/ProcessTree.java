@@ -49,7 +49,10 @@ final class ProcessTree {
   void end() {
     long start = System.nanoTime();
     List<ProcessHandle> alive = withOrphans();
-    alive.forEach(ProcessHandle::destroy);
+    // A sandbox ends with its script, whose output and exit code would be lost with it.
+    alive.stream()
+        .filter(it -> !proc(it, "comm").equals("bwrap\n"))
+        .forEach(ProcessHandle::destroy);
     while (!alive.isEmpty() && System.nanoTime() - start < LIMIT.toNanos()) {
       if (System.nanoTime() - start > GRACE.toNanos()) {
         alive.forEach(ProcessHandle::destroyForcibly);

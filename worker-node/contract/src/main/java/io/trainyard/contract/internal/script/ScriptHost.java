@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -64,20 +66,31 @@ public final class ScriptHost implements AutoCloseable {
     }
   }
 
+  /** Masks the secrets of this command, and these values, in the output, settings and reason. */
+  public void hide(List<String> command, Map<String, String> variables) {
+    batches.hide(Secrets.hiding(command, variables));
+  }
+
+  public ScriptEnd run(ScriptLaunch launch) throws InterruptedException {
+    hide(launch.command(), Map.of());
+    return run(launch, Confinement.NONE);
+  }
+
   /** Blocks until the process and its descendants have ended. One that cannot start has FAILED. */
-  public synchronized ScriptEnd run(ScriptLaunch launch) throws InterruptedException {
+  public synchronized ScriptEnd run(ScriptLaunch launch, Confinement confinement)
+      throws InterruptedException {
     if (stopped.isDone()) {
       return stopped.join();
     }
     ExitReason exit = new ExitReason();
     ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice, sink::id);
     try (ScriptRelay relay = new ScriptRelay(secret, input, launch.command())) {
-      int code = new ScriptProcess(launch, relay.url(), input).run(stopped);
+      int code = new ScriptProcess(launch, confinement, relay.url(), input).run(stopped);
       ScriptEnd end = stopped.getNow(exit.of(code));
       return new ScriptEnd(
           end.state(), end.reason() == null ? null : batches.hidden(end.reason()), code);
     } catch (IOException e) {
-      String program = launch.command().get(0);
+      String program = batches.hidden(launch.command().get(0));
       String why = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage());
       return new ScriptEnd(
           RunState.FAILED,

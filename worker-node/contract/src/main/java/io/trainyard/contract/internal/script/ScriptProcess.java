@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Runs a script once, and captures its output and its load. */
-record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
+record ScriptProcess(
+    ScriptLaunch launch, Confinement confinement, String relay, ScriptInput input) {
   private static final String RUN_URL = "TRAINYARD_RUN_URL";
   private static final int SECONDS_BETWEEN_LOADS = 5;
 
@@ -21,6 +22,7 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
   int run(CompletableFuture<?> stopped) throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder(launch.command()).directory(launch.folder().toFile());
+    confinement.inherit(builder.environment());
     prepare(builder.environment(), relay);
     builder.environment().putAll(launch.environment());
     ScriptLaunch.Echo echo = launch.echo();
@@ -29,7 +31,7 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
     Process process;
     List<OutputPump> pumps;
     try (ScriptGuard guard = new ScriptGuard(RUN_URL + "=" + relay, input.notices())) {
-      process = builder.start();
+      process = confinement.start(builder);
       guard.watch(process.toHandle());
       process.getOutputStream().close();
       Consumer<String> log = input.batches()::print;
@@ -39,7 +41,7 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
               OutputPump.start(
                   process.getErrorStream(),
                   echo == null ? nowhere : echo.err(),
-                  log.andThen(input.exit()::errorLine)));
+                  log.andThen(line -> input.exit().errorLine(input.batches().hidden(line)))));
       watch(guard, CompletableFuture.anyOf(process.onExit(), stopped));
     }
     for (OutputPump pump : pumps) {

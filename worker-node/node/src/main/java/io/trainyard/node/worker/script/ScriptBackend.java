@@ -44,7 +44,10 @@ public final class ScriptBackend implements TrainingBackend {
     ScriptJob job = run.job().orElse(null);
     if (job == null) {
       return engine.reserve(run);
-    } else if (!resources.allows(run.person())) {
+    }
+    // If a promised sandbox fails, the permission is void.
+    var unused = resources.offers().trySandbox();
+    if (!resources.allows(run.person())) {
       return Optional.of("does not allow scripts of " + run.person());
     }
     try {

@@ -3,7 +3,6 @@ package io.trainyard.node.worker.script;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.internal.script.ScriptHost;
-import io.trainyard.contract.internal.script.ScriptLaunch;
 import io.trainyard.contract.internal.script.ScriptSink;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
@@ -130,15 +129,18 @@ final class ScriptSession implements TrainingSession, Runnable {
   }
 
   private ScriptEnd execute(ScriptFolder folder) throws InterruptedException {
-    try (ScriptCache cache = resources.cache()) {
+    String person = Person.nameOf(attempt.spec().submittedBy());
+    folder.steps().host().hide(script.command(), folder.job().variables());
+    try (ScriptCache cache = resources.cache(person)) {
       folder.fill(cache);
-      PythonEnvironment python = PythonEnvironment.prepare(folder, cache, System.getenv());
-      ScriptLaunch launch =
-          new ScriptLaunch(
-              python.command(script.command()), folder.folder(), variables(folder, python), null);
+      Enclosure enclosure =
+          new Enclosure(folder, resources.sandbox(person), cache, System.getenv());
+      enclosure.give(gpus);
+      PythonEnvironment python = PythonEnvironment.prepare(folder, cache, enclosure);
+      List<String> command = python.command(script.command());
       results = new ScriptResults(folder.folder(), folder.data());
       folder.steps().checkStop();
-      return folder.steps().host().run(launch);
+      return enclosure.run(command, variables(folder, python));
     } catch (CancellationException e) {
       return stopped.join();
     } catch (IOException | UncheckedIOException | TrainyardException e) {
@@ -149,10 +151,10 @@ final class ScriptSession implements TrainingSession, Runnable {
   /** The worker itself has one thread for these libraries, which would slow a script down. */
   private Map<String, String> variables(ScriptFolder folder, PythonEnvironment python) {
     Map<String, String> variables = new HashMap<>(python.variables());
-    variables.putAll(gpus.variables());
     String threads = Integer.toString(ComputeThreads.shared().limit());
-    variables.put("OMP_NUM_THREADS", threads);
-    variables.put("OPENBLAS_NUM_THREADS", threads);
+    for (String name : List.of("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS")) {
+      variables.put(name, folder.job().variables().getOrDefault(name, threads));
+    }
     folder.data().ifPresent(data -> variables.put("TRAINYARD_DATA", data.toString()));
     return variables;
   }
