@@ -53,6 +53,8 @@ final class ProcessTree {
     List<ProcessHandle> alive = withOrphans();
     // Not those that start later, with which the script may save.
     Set<ProcessHandle> toAsk = new HashSet<>(alive);
+    // A sandbox ends with its script, whose output and exit code would be lost with it.
+    toAsk.removeIf(process -> proc(process, "comm").equals("bwrap\n"));
     while (!alive.isEmpty() && System.nanoTime() - start < grace.plus(TIME_TO_KILL).toNanos()) {
       alive.stream()
           .filter(process -> !servesItsParent(process))

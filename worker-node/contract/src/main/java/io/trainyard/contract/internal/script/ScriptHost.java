@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -73,17 +74,29 @@ public final class ScriptHost implements AutoCloseable {
     }
   }
 
-  /** Blocks until the process and its descendants have ended. One that cannot start has FAILED. */
+  /** Masks the secrets of this command, and these values, in the output, settings and reason. */
+  public void hide(List<String> command, Map<String, String> variables) {
+    batches.hide(Secrets.hiding(command, variables));
+  }
+
   public ScriptEnd run(ScriptLaunch launch) throws InterruptedException {
-    return run(launch, batches::print);
+    hide(launch.command(), Map.of());
+    return run(launch, Confinement.NONE);
+  }
+
+  /** Blocks until the process and its descendants have ended. One that cannot start has FAILED. */
+  public ScriptEnd run(ScriptLaunch launch, Confinement confinement) throws InterruptedException {
+    return run(launch, confinement, batches::print);
   }
 
   /** The same for a program such as pip, whose output is not that of the script. */
-  public ScriptEnd prepare(ScriptLaunch launch) throws InterruptedException {
-    return run(launch, batches::printError);
+  public ScriptEnd prepare(ScriptLaunch launch, Confinement confinement)
+      throws InterruptedException {
+    return run(launch, confinement, batches::printError);
   }
 
-  private synchronized ScriptEnd run(ScriptLaunch launch, Consumer<String> output)
+  private synchronized ScriptEnd run(
+      ScriptLaunch launch, Confinement confinement, Consumer<String> output)
       throws InterruptedException {
     if (stopped.isDone()) {
       return stopped.join();
@@ -91,12 +104,14 @@ public final class ScriptHost implements AutoCloseable {
     ExitReason exit = new ExitReason();
     ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice, sink::id);
     try (ScriptRelay relay = new ScriptRelay(secret, input, launch.command())) {
-      int code = new ScriptProcess(launch, relay.url(), input).run(stopped, () -> grace, output);
+      int code =
+          new ScriptProcess(launch, confinement, relay.url(), input)
+              .run(stopped, () -> grace, output);
       ScriptEnd end = stopped.getNow(exit.of(code));
       return new ScriptEnd(
           end.state(), end.reason() == null ? null : batches.hidden(end.reason()), code);
     } catch (IOException e) {
-      String program = launch.command().get(0);
+      String program = batches.hidden(launch.command().get(0));
       String why = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage());
       return new ScriptEnd(
           RunState.FAILED,

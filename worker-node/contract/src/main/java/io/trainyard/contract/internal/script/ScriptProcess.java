@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs a script once, and captures its output and its load. */
-record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
+record ScriptProcess(
+    ScriptLaunch launch, Confinement confinement, String relay, ScriptInput input) {
   static final String RUN_URL = "TRAINYARD_RUN_URL";
   private static final int SECONDS_BETWEEN_LOADS = 5;
 
@@ -24,6 +25,7 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
       throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder(launch.command()).directory(launch.folder().toFile());
+    confinement.inherit(builder.environment());
     prepare(builder.environment(), relay);
     builder.environment().putAll(launch.environment());
     ScriptLaunch.Echo echo = launch.echo();
@@ -37,7 +39,7 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
             Spool.processList(input.spool().folder()),
             grace,
             input.notices())) {
-      process = builder.start();
+      process = confinement.start(builder);
       guard.watch(process.toHandle());
       process.getOutputStream().close();
       Consumer<String> log = input.batches()::printError;
@@ -48,7 +50,7 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
               OutputPump.start(
                   process.getErrorStream(),
                   echo == null ? nowhere : echo.err(),
-                  log.andThen(input.exit()::errorLine)));
+                  log.andThen(line -> input.exit().errorLine(input.batches().hidden(line)))));
       watch(guard, CompletableFuture.anyOf(process.onExit(), stopped));
     }
     for (OutputPump pump : pumps) {

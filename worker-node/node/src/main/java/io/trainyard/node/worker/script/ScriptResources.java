@@ -1,15 +1,17 @@
 package io.trainyard.node.worker.script;
 
-import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.internal.queue.ScriptPermission;
 import io.trainyard.contract.internal.queue.ScriptWorkspace;
 import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.internal.script.ScriptSink;
+import io.trainyard.node.config.ScriptOffers;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * What all scripts of a worker share.
@@ -22,7 +24,7 @@ public record ScriptResources(
     String computer,
     Path root,
     ScriptWorkspaces workspaces,
-    Supplier<ScriptOffer> offers,
+    ScriptOffers offers,
     Archives archives,
     Function<String, TrainingStart> starts,
     Function<String, ScriptSink> sinks) {
@@ -41,7 +43,23 @@ public record ScriptResources(
     return new ResultSink(sinks.apply(workspace.runId()), workspace, computer);
   }
 
-  ScriptCache cache() {
-    return new ScriptCache(root.resolve("cache"), ScriptCache.MAX_BYTES);
+  /** Returns empty if none works, and the owner has agreed to scripts without one. */
+  Optional<Sandbox> sandbox(String person) throws IOException {
+    ScriptPermission permission = offers.permission();
+    List<Path> homes = List.of(Path.of(System.getProperty("user.home")), root);
+    Optional<Sandbox> sandbox = offers.trySandbox().map(found -> new Sandbox(found, homes));
+    if (sandbox.isEmpty() && permission.needsSandbox()) {
+      throw new IOException("Its sandbox has stopped working.");
+    }
+    for (ScriptPermission.Folder folder : permission.folders()) {
+      if (sandbox.isPresent() && folder.person().equals(person)) {
+        sandbox.get().show(folder);
+      }
+    }
+    return sandbox;
+  }
+
+  ScriptCache cache(String person) {
+    return new ScriptCache(root.resolve("cache"), ScriptCache.MAX_BYTES, person);
   }
 }

@@ -25,7 +25,7 @@ record WrittenFiles(ScriptWorkspace workspace) {
   /** What Python and its libraries write for themselves, and make again when it is missing. */
   private static final Pattern CACHES =
       Pattern.compile(
-          ".*/__pycache__/[^/]+\\.pyc|home/\\.(cache|nv|triton|config/matplotlib)/.*"
+          ".*/__pycache__/[^/]+\\.pyc|home/\\.(nv|triton|matplotlib|config/matplotlib)/.*"
               + "|tmp/(torchinductor_|torchelastic_|pymp-|pip-).*");
 
   /**
