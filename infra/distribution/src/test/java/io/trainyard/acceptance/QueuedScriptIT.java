@@ -136,17 +136,32 @@ class QueuedScriptIT {
   }
 
   @Test
-  void aScriptGetsItsPersonsSecretsAlsoInARetryAndNobodySeesThem() throws IOException {
+  void aScriptGetsItsPersonsSecretsAlsoInARetryAndNobodySeesThem(@TempDir Path added)
+      throws IOException {
     String script =
-        "echo owner $FAKE_TOKEN; echo $MINE $1 | rev; cat $2/token >/dev/null || echo hidden; echo $MINE $1 >&2; exit 3";
+        "echo owner $FAKE_TOKEN; echo $MINE $1 | rev; cat $2/token >/dev/null || echo hidden; cat $3/note; echo $MINE $1 >&2; exit 3";
     String home = cluster.home().toString();
+    Files.writeString(added.resolve("note"), "the owner's note\n");
+    cluster.succeed("scripts", "allow", "host", "--yes", "--read", added.toString());
 
     ShellCommand.Result first =
-        queue("--env", "MINE=my-value", "sh", "-c", script, "--wandb-key", "my-key", home);
+        queue(
+            "--env",
+            "MINE=my-value",
+            "sh",
+            "-c",
+            script,
+            "--wandb-key",
+            "my-key",
+            home,
+            "" + added);
     ShellCommand.Result again = here("retry", "last");
 
     assertThat(List.of(first.out(), again.out()))
         .allSatisfy(out -> assertThat(out).contains("owner\n", "yek-ym eulav-ym", "*** ***"));
+    assertThat(first.out()).contains("the owner's note");
+    assertThat(cluster.trainyard("scripts", "allow", "host", "--yes", "--read", home).err())
+        .contains("keeps its keys");
     assertThat(first.out().contains("hidden")).isEqualTo(hasSandbox());
     String run = "/api/v1/runs/" + last().runId();
     assertThat(last().reason()).endsWith("after: *** ***");
