@@ -105,7 +105,12 @@ public final class SampleScripts {
     List<Long> steps = LongStream.range(0, losses.length).boxed().toList();
     ScriptSeries.Curve loss =
         new ScriptSeries.Curve(
-            "loss", steps, List.of(losses), losses.length, losses[losses.length - 1]);
+            "loss",
+            steps,
+            List.of(losses),
+            List.of(losses),
+            losses.length,
+            losses[losses.length - 1]);
     return new ScriptSeries(sequence, List.of(loss), "loss", null);
   }
 

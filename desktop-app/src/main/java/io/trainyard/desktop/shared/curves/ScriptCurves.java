@@ -59,7 +59,11 @@ public final class ScriptCurves {
         for (int i = 0; i < curve.steps().size(); i++) {
           long step = curve.steps().get(i);
           Point batch = batches.nearest(Axis.ITERATION, 0, (double) step);
-          put(step, batch == null ? 0 : batch.atMillis(), curve.values().get(i));
+          put(
+              step,
+              batch == null ? 0 : batch.atMillis(),
+              curve.values().get(i),
+              curve.means().get(i));
         }
       }
     }
@@ -69,7 +73,7 @@ public final class ScriptCurves {
       if (value != null && divisor == 1 && isPercent(value)) {
         refill();
       } else if (value != null) {
-        put(point.step(), point.at(), value);
+        put(point.step(), point.at(), value, value);
       }
     }
 
@@ -78,8 +82,8 @@ public final class ScriptCurves {
     }
 
     /** A step that is logged again replaces its value. */
-    private void put(long step, long at, double value) {
-      points.add(new Point(1, step, at, value / divisor));
+    private void put(long step, long at, double value, double mean) {
+      points.add(new Point(1, step, at, value / divisor), mean / divisor);
       goesBack |= step < lastStep;
       lastStep = step;
     }

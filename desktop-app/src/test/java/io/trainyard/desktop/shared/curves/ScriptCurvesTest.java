@@ -12,6 +12,7 @@ import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.PointSeries;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -37,6 +38,24 @@ class ScriptCurvesTest {
     telemetry.series(series(2, 3.0, 2.0), List.of());
 
     assertThat(values(telemetry.trainingLoss())).containsExactly(3.0, 2.0, 1.0);
+  }
+
+  @Test
+  void drawsTheSpikeOfAReducedCurveAndSmoothsItsMeans() {
+    ScriptSeries.Curve reduced =
+        new ScriptSeries.Curve(
+            "loss",
+            List.of(0L, 2_500L, 5_000L),
+            List.of(1.0, 50.0, 1.0),
+            List.of(1.0, 2.0, 1.0),
+            5_001,
+            1);
+
+    telemetry.series(new ScriptSeries(1, List.of(reduced), "loss", null), List.of());
+
+    assertThat(values(telemetry.trainingLoss())).containsExactly(1.0, 50.0, 1.0);
+    assertThat(Arrays.stream(telemetry.trainingLoss().outline()).max().orElseThrow())
+        .isBetween(1.0, 2.0);
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.trainyard.client.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.client.RunsClient;
-import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -90,7 +89,7 @@ public record Comparison(
       outcomes.add(
           view.script() == null
               ? Outcome.of(view, runs.metrics(id, METRIC_POINTS).metrics())
-              : Outcome.ofScript(view, runs.scripts().series(id, SeriesSample.MAX_POINTS)));
+              : Outcome.ofScript(view, runs.scripts().series(id, METRIC_POINTS)));
     }
     return new Comparison(outcomes, Setting.differing(views, models), rank(views), latest(views));
   }

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,13 +201,7 @@ public record Outcome(
   }
 
   private static @Nullable Curve loss(ScriptSeries series, @Nullable String name) {
-    return series
-        .curve(name)
-        .map(
-            curve ->
-                Curve.ofLoss(
-                    Stream.concat(curve.values().stream(), Stream.of(curve.last())).toList()))
-        .orElse(null);
+    return series.curve(name).map(curve -> Curve.ofLoss(curve.values())).orElse(null);
   }
 
   private static @Nullable Curve curve(ScoreMetric metric, List<Metric.Epoch> epochs) {

@@ -15,14 +15,20 @@ import org.jspecify.annotations.Nullable;
 public record ScriptSeries(
     long sequence, List<Curve> curves, @Nullable String loss, @Nullable String validationLoss) {
   /**
-   * One metric in the order in which it was logged. If it is too long, a value is the mean of
-   * several that follow each other, at the step of the last.
+   * One metric in the order in which it was logged. If it is too long, it has the first and the
+   * last value, and the lowest and the highest of each group of neighbours.
    *
+   * @param means for each value, the mean of those that were logged around it, for smoothing
    * @param count how many values were logged
    * @param last the last of them
    */
   public record Curve(
-      String name, List<Long> steps, List<Double> values, long count, double last) {}
+      String name,
+      List<Long> steps,
+      List<Double> values,
+      List<Double> means,
+      long count,
+      double last) {}
 
   public Optional<Curve> curve(@Nullable String name) {
     return curves.stream().filter(curve -> curve.name().equals(name)).findFirst();

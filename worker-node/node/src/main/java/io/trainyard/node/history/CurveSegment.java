@@ -1,5 +1,7 @@
 package io.trainyard.node.history;
 
+import io.trainyard.contract.internal.series.Extremes;
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import java.util.ArrayList;
@@ -11,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Neighbouring points of a run's curves, reduced to those that a chart needs: the first, the last,
- * and those with the lowest and highest loss and speed.
+ * and those with the lowest and highest loss, speed and score.
  *
  * @param size number of points before the reduction
  * @param points the remaining points, in order
@@ -19,7 +21,7 @@ import java.util.function.ToDoubleFunction;
  */
 record CurveSegment(long size, List<Metric.Iteration> points, Map<Integer, Long> lastIterations) {
   private static final List<ToDoubleFunction<Metric.Iteration>> CURVES =
-      List.of(Metric.Iteration::loss, Metric.Iteration::imagesPerSecond);
+      List.of(Metric.Iteration::loss, Metric.Iteration::imagesPerSecond, CurveSegment::score);
 
   CurveSegment {
     points = List.copyOf(points);
@@ -38,20 +40,17 @@ record CurveSegment(long size, List<Metric.Iteration> points, Map<Integer, Long>
     return new CurveSegment(size + next.size, reduce(all), last);
   }
 
+  private static double score(Metric.Iteration point) {
+    Score score = point.trainingScore();
+    return score == null ? Double.NaN : score.value();
+  }
+
   private static List<Metric.Iteration> reduce(List<Metric.Iteration> points) {
     BitSet kept = new BitSet();
     kept.set(0);
     kept.set(points.size() - 1);
     for (ToDoubleFunction<Metric.Iteration> curve : CURVES) {
-      int lowest = 0;
-      int highest = 0;
-      for (int i = 1; i < points.size(); i++) {
-        double value = curve.applyAsDouble(points.get(i));
-        lowest = value < curve.applyAsDouble(points.get(lowest)) ? i : lowest;
-        highest = value > curve.applyAsDouble(points.get(highest)) ? i : highest;
-      }
-      kept.set(lowest);
-      kept.set(highest);
+      Extremes.mark(kept, 0, points.size(), i -> curve.applyAsDouble(points.get(i)));
     }
     return kept.stream().mapToObj(points::get).toList();
   }

@@ -59,6 +59,10 @@ final class MetricSample {
     try (GZIPInputStream json = new GZIPInputStream(new ByteArrayInputStream(stored))) {
       StoredSample state = Json.read(json.readAllBytes(), StoredSample.class);
       MetricSample sample = new MetricSample(maxPoints);
+      if (state.series() != null && !state.series().hasExtremes()) {
+        // An empty sample is filled again from the logged values.
+        return sample;
+      }
       sample.segmentSize = state.groupSize();
       sample.end = state.end();
       state.groups().forEach(sample::append);
@@ -204,7 +208,7 @@ final class MetricSample {
     }
   }
 
-  /** Returns all epochs and at most {@code max} points, in order; {@code max} is at least 6. */
+  /** Returns all epochs and at most {@code max} points, in order; {@code max} is at least 10. */
   List<Metric> metrics(int max) {
     MetricSample smaller = new MetricSample(max);
     smaller.segmentSize = segmentSize;

@@ -1,7 +1,6 @@
 package io.trainyard.node.script;
 
 import io.trainyard.contract.internal.series.LoggedNames;
-import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.script.ScriptSeries;
 import java.util.Collection;
 import java.util.Comparator;
@@ -90,7 +89,7 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
     return BETWEEN_WORDS.splitAsStream(name).map(word -> word.toLowerCase(Locale.ROOT)).toList();
   }
 
-  public ScriptSeries series(SeriesSample sample, int max) {
-    return new ScriptSeries(sample.sequence(), sample.curves(max), training, validation);
+  public ScriptSeries series(long sequence, List<ScriptSeries.Curve> curves) {
+    return new ScriptSeries(sequence, curves, training, validation);
   }
 }

@@ -153,7 +153,7 @@ final class ScriptProgress {
       findings =
           ScriptDiagnosis.of(
               new ScriptEvidence(
-                  losses.series(series, SeriesSample.MAX_POINTS),
+                  losses.series(series.sequence(), series.means()),
                   layers,
                   List.copyOf(measurements),
                   ended));

@@ -102,7 +102,7 @@ public record ScriptService(
     Map<String, String> config = Objects.requireNonNull(script(runId).script()).config();
     telemetry.awaitHistory(runId);
     SeriesSample sample = telemetry.series(runId);
-    return LossNames.of(sample.names(), config).series(sample, max);
+    return LossNames.of(sample.names(), config).series(sample.sequence(), sample.curves(max));
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -165,6 +166,37 @@ class MetricSampleTest {
     MetricPosition end = sample.end();
     counted.stream().filter(end::isBefore).forEach(sample::add);
     assertLooksLike(sample.metrics(STORED), counted, STORED);
+  }
+
+  @Test
+  void keepsTheExtremesOfTheScoreAndThoseOfALossThatIsNotAlwaysFinite() {
+    Map<Integer, Double> losses = Map.of(1, Double.NaN, 500, 50.0, 501, Double.POSITIVE_INFINITY);
+    List<Metric> all = new ArrayList<>();
+    for (int i = 1; i <= 2_000; i++) {
+      double accuracy = i == 700 ? 0.1 : 0.9;
+      all.add(
+          new Metric.Iteration(
+              "run",
+              1,
+              i,
+              "w",
+              1,
+              9,
+              i,
+              99,
+              losses.getOrDefault(i, 1.0),
+              1,
+              AT,
+              null,
+              accuracy,
+              null,
+              null,
+              null,
+              null,
+              null));
+    }
+
+    assertThat(sampleOf(all).metrics(10)).extracting(Metric::iteration).contains(500L, 700L);
   }
 
   @Test

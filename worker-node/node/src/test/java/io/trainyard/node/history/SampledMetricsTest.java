@@ -9,6 +9,9 @@ import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.table.MetricPosition;
 import io.trainyard.store.table.MetricStore;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 class SampledMetricsTest {
@@ -67,6 +71,27 @@ class SampledMetricsTest {
 
     assertThat(sampled.series("run").curves(10).get(0).count()).isEqualTo(32_000);
     assertThat(store.read).isEqualTo(2);
+  }
+
+  @Test
+  void replacesTheMeansThatVersion070StoredByTheLoggedValues() throws IOException {
+    LongStream.rangeClosed(1, 30).forEach(this::storeBatch);
+    String means =
+        """
+        {"groupSize": 1, "end": {"attempt": 1, "sequence": 30}, "groups": [], "epochs": [],
+         "series": {"sequence": 30, "step": 30, "curves": {"loss":
+           {"buckets": [{"step": 30, "mean": 6.25, "count": 30000}], "bucketSize": 32768, "last": 1}}}}
+        """;
+    ByteArrayOutputStream stored = new ByteArrayOutputStream();
+    try (GZIPOutputStream gzip = new GZIPOutputStream(stored)) {
+      gzip.write(means.getBytes(StandardCharsets.UTF_8));
+    }
+    store.samples.put("run", stored.toByteArray());
+
+    assertThat(sampled.series("run").curve("loss").values()).containsOnly(1.0);
+    store.read = 0;
+    assertThat(sampled.series("run").curve("loss").count()).isEqualTo(30_000);
+    assertThat(store.read).isZero();
   }
 
   private void storeBatch(long number) {

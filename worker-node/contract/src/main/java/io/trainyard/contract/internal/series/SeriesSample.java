@@ -19,7 +19,12 @@ public final class SeriesSample {
   private long step;
 
   /** The form in which the run history keeps it. */
-  public record Stored(Map<String, ThinnedCurve.Stored> curves, long sequence, long step) {}
+  public record Stored(Map<String, ThinnedCurve.Stored> curves, long sequence, long step) {
+    /** False for curves of version 0.7.0, which have only means and cannot be continued. */
+    public boolean hasExtremes() {
+      return curves.values().stream().allMatch(curve -> curve.kept() != null);
+    }
+  }
 
   public static SeriesSample of(Stored stored) {
     SeriesSample sample = new SeriesSample();
@@ -88,7 +93,14 @@ public final class SeriesSample {
     return Objects.requireNonNull(curves.get(name)).curve(name, MAX_POINTS);
   }
 
-  /** Returns the curves with at most so many points each. */
+  /**
+   * Returns the curves with means of neighbours as their values, which single spikes hardly move.
+   */
+  public List<ScriptSeries.Curve> means() {
+    return curves.entrySet().stream().map(curve -> curve.getValue().means(curve.getKey())).toList();
+  }
+
+  /** Returns the curves with at most so many of their logged values each. */
   public List<ScriptSeries.Curve> curves(int max) {
     return curves.entrySet().stream()
         .map(curve -> curve.getValue().curve(curve.getKey(), max))

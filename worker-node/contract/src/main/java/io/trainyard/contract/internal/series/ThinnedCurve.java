@@ -2,15 +2,27 @@ package io.trainyard.contract.internal.series;
 
 import io.trainyard.contract.script.ScriptSeries;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** One metric in bounded memory: whenever it is full, neighbours are merged. Not thread-safe. */
+/**
+ * One metric in bounded memory. It keeps the extremes of neighbouring values, which users see, and
+ * their means, which smoothing and the diagnosis need. Not thread-safe.
+ */
 final class ThinnedCurve {
   static final int CAPACITY = 1_000;
 
   private final List<Bucket> buckets = new ArrayList<>();
+  private List<Logged> kept = new ArrayList<>();
   private long bucketSize = 1;
-  private double last;
+
+  /** Of each so many values, the extremes are kept. */
+  private long span = 1;
+
+  private long count;
 
   /** The mean of some values that follow each other, at the step of the last. */
   record Bucket(long step, double mean, long count) {
@@ -23,53 +35,116 @@ final class ThinnedCurve {
     }
   }
 
-  record Stored(List<Bucket> buckets, long bucketSize, double last) {}
+  /** A value, and how many were logged before it. */
+  record Logged(long index, long step, double value) {}
+
+  /** Version 0.7.0 stored only the buckets and their size. */
+  record Stored(
+      List<Bucket> buckets, long bucketSize, @Nullable List<Logged> kept, @Nullable Long span) {}
 
   static ThinnedCurve of(Stored stored) {
     ThinnedCurve curve = new ThinnedCurve();
     curve.buckets.addAll(stored.buckets());
     curve.bucketSize = stored.bucketSize();
-    curve.last = stored.last();
+    curve.kept.addAll(Objects.requireNonNull(stored.kept()));
+    curve.span = Objects.requireNonNull(stored.span());
+    curve.count = stored.buckets().stream().mapToLong(Bucket::count).sum();
     return curve;
   }
 
+  /** Each point that was sent stands for an equal share of the logged values. */
   static ThinnedCurve of(ScriptSeries.Curve sent) {
     ThinnedCurve curve = new ThinnedCurve();
     int size = sent.values().size();
-    while (size > 0 && curve.bucketSize * size < sent.count()) {
-      curve.bucketSize *= 2;
-    }
     for (int i = 0; i < size; i++) {
-      long count = Math.min(curve.bucketSize, sent.count() - i * curve.bucketSize);
-      curve.buckets.add(new Bucket(sent.steps().get(i), sent.values().get(i), Math.max(1, count)));
+      long share = sent.count() * (i + 1) / size - curve.count;
+      curve.add(new Bucket(sent.steps().get(i), sent.means().get(i), share), sent.values().get(i));
     }
-    curve.last = sent.last();
     return curve;
   }
 
   Stored stored() {
-    return new Stored(List.copyOf(buckets), bucketSize, last);
+    return new Stored(List.copyOf(buckets), bucketSize, List.copyOf(kept), span);
   }
 
   void add(long step, double value) {
-    last = value;
-    append(new Bucket(step, value, 1));
-    shrinkTo(CAPACITY);
+    add(new Bucket(step, value, 1), value);
+  }
+
+  private void add(Bucket bucket, double value) {
+    kept.add(new Logged(count, bucket.step(), value));
+    count += bucket.count();
+    append(bucket);
+    shrinkBuckets();
+    // With this slack, most values cause no reduction.
+    if (kept.size() > 2 * CAPACITY) {
+      keepAtMost(CAPACITY);
+    }
   }
 
   double last() {
-    return last;
+    return kept.get(kept.size() - 1).value();
   }
 
+  /** Returns at most {@code max} of the logged values; {@code max} is at least 6. */
   ScriptSeries.Curve curve(String name, int max) {
     ThinnedCurve smaller = of(stored());
-    smaller.shrinkTo(max);
+    smaller.keepAtMost(max);
     return new ScriptSeries.Curve(
         name,
-        smaller.buckets.stream().map(Bucket::step).toList(),
-        smaller.buckets.stream().map(Bucket::mean).toList(),
-        buckets.stream().mapToLong(Bucket::count).sum(),
-        last);
+        smaller.kept.stream().map(Logged::step).toList(),
+        smaller.kept.stream().map(Logged::value).toList(),
+        meansAround(smaller.kept),
+        count,
+        last());
+  }
+
+  /** Returns the curve with the means as its values. */
+  ScriptSeries.Curve means(String name) {
+    List<Double> means = buckets.stream().map(Bucket::mean).toList();
+    return new ScriptSeries.Curve(
+        name, buckets.stream().map(Bucket::step).toList(), means, means, count, last());
+  }
+
+  private List<Double> meansAround(List<Logged> points) {
+    List<Double> means = new ArrayList<>();
+    long end = 0;
+    for (Bucket bucket : buckets) {
+      end += bucket.count();
+      while (means.size() < points.size() && points.get(means.size()).index() < end) {
+        means.add(bucket.mean());
+      }
+    }
+    return means;
+  }
+
+  private void keepAtMost(int max) {
+    if (kept.size() > max) {
+      kept = extremes();
+    }
+    while (kept.size() > max) {
+      span *= 2;
+      kept = extremes();
+    }
+  }
+
+  /** The first and the last value remain, too, and so does the last finite one. */
+  private List<Logged> extremes() {
+    BitSet chosen = new BitSet();
+    chosen.set(0);
+    chosen.set(kept.size() - 1);
+    IntStream.range(0, kept.size())
+        .filter(i -> Double.isFinite(kept.get(i).value()))
+        .max()
+        .ifPresent(chosen::set);
+    int from = 0;
+    for (int to = 1; to <= kept.size(); to++) {
+      if (to == kept.size() || kept.get(to).index() / span > kept.get(from).index() / span) {
+        Extremes.mark(chosen, from, to, i -> kept.get(i).value());
+        from = to;
+      }
+    }
+    return new ArrayList<>(chosen.stream().mapToObj(kept::get).toList());
   }
 
   private void append(Bucket next) {
@@ -81,8 +156,8 @@ final class ThinnedCurve {
     }
   }
 
-  private void shrinkTo(int max) {
-    while (buckets.size() > max) {
+  private void shrinkBuckets() {
+    while (buckets.size() > CAPACITY) {
       List<Bucket> finer = List.copyOf(buckets);
       buckets.clear();
       bucketSize *= 2;

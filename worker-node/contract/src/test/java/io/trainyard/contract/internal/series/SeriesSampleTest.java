@@ -8,16 +8,21 @@ import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptSeries;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SeriesSampleTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
-  void thinningKeepsTheCountTheOrderAndTheMeansAlsoAcrossStoring(int seed) throws IOException {
+  void thinningKeepsTheCountTheOrderTheExtremesAndTheMeansAlsoAcrossStoring(int seed)
+      throws IOException {
     Random random = new Random(seed);
     double[] values = random.doubles(1 + random.nextInt(seed * 1_000), -5, 5).toArray();
     SeriesSample sample = new SeriesSample();
@@ -37,14 +42,54 @@ class SeriesSampleTest {
     assertThat(curve.last()).isEqualTo(values[values.length - 1]);
     assertThat(curve.steps())
         .isSorted()
-        .hasSizeBetween(Math.min(values.length, max / 2), max)
+        .hasSizeBetween(Math.min(values.length, max / 3), max)
+        .startsWith(0L)
         .endsWith(values.length - 1L);
+    assertThat(curve.values())
+        .isEqualTo(curve.steps().stream().map(step -> values[step.intValue()]).toList())
+        .contains(
+            Arrays.stream(values).min().orElseThrow(), Arrays.stream(values).max().orElseThrow());
+    ScriptSeries.Curve means = sample.means().get(0);
     int from = 0;
-    for (int i = 0; i < curve.steps().size(); i++) {
-      int to = curve.steps().get(i).intValue() + 1;
-      assertThat(curve.values().get(i))
+    for (int i = 0; i < means.steps().size(); i++) {
+      int to = means.steps().get(i).intValue() + 1;
+      assertThat(means.values().get(i))
           .isCloseTo(Arrays.stream(values, from, to).average().orElseThrow(), within(1e-9));
       from = to;
     }
+  }
+
+  @Test
+  void valuesThatAreNotFiniteHideNeitherTheExtremesNorTheLastFiniteValue() {
+    Map<Integer, Double> odd =
+        Map.of(0, Double.NaN, 7, Double.POSITIVE_INFINITY, 8, 50.0, 9, 0.01, 3_999, 2.0);
+
+    ScriptSeries.Curve curve =
+        logged(step -> odd.getOrDefault(step, step < 4_000 ? 1 : Double.NaN)).curves(10).get(0);
+
+    assertThat(curve.values()).containsSubsequence(50.0, 0.01, 2.0).endsWith(Double.NaN);
+  }
+
+  @Test
+  void aCurveThatWasSentKeepsEachSpikeAndItsMeanWhenItIsContinued() {
+    SeriesSample master = logged(step -> step % 1_000 == 500 ? 49 + step / 500 : 1);
+    SeriesSample window = SeriesSample.of(new ScriptSeries(1, master.curves(1_000), null, null));
+
+    window.add(2, Collections.nCopies(5_000, new ScriptPoint(5_000, 0, Map.of("x", 1.0))));
+
+    ScriptSeries.Curve curve = window.curve("x");
+    assertThat(curve.count()).isEqualTo(10_000);
+    assertThat(curve.values()).containsSubsequence(50.0, 52.0, 54.0, 56.0, 58.0);
+    assertThat(curve.means().get(curve.steps().indexOf(500L))).isBetween(2.0, 8.0);
+  }
+
+  private static SeriesSample logged(IntToDoubleFunction value) {
+    SeriesSample sample = new SeriesSample();
+    sample.add(
+        1,
+        IntStream.range(0, 5_000)
+            .mapToObj(step -> new ScriptPoint(step, 0, Map.of("x", value.applyAsDouble(step))))
+            .toList());
+    return sample;
   }
 }

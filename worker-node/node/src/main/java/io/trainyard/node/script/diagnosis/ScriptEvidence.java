@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the rules know of a script.
  *
+ * @param series its long curves have means as their values
  * @param layers as {@code watch} has described them last
  * @param measurements what {@code watch} has sent, oldest first
  */

@@ -117,12 +117,9 @@ class ScriptDiagnosisTest {
 
     private ScriptSeries.Curve curve(String name, LongToDoubleFunction value, int every) {
       List<Long> at = LongStream.rangeClosed(0, steps / every).mapToObj(i -> i * every).toList();
+      List<Double> values = at.stream().map(value::applyAsDouble).toList();
       return new ScriptSeries.Curve(
-          name,
-          at,
-          at.stream().map(value::applyAsDouble).toList(),
-          at.size(),
-          value.applyAsDouble(steps));
+          name, at, values, values, at.size(), value.applyAsDouble(steps));
     }
 
     private Measurement measurement(long at) {

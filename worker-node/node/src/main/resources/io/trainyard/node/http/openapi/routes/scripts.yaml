@@ -44,7 +44,9 @@ routes:
   SCRIPT_SERIES:
     summary: Get the curves of a script
     description: >-
-      Returns each metric as a curve. The metrics of the run have all points, in the field `script`.
+      Returns each metric as a curve of logged values. A long curve keeps its first and last value,
+      and the lowest and highest of each group of neighbours; `means` has the mean around each value.
+      The metrics of the run have all points, in the field `script`.
     query:
       - name: max
         description: The most points of a curve.
