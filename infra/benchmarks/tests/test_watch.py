@@ -11,6 +11,8 @@ from typing import Any
 import pytest
 import torch
 from torch import Tensor, nn
+from torch._subclasses.fake_tensor import FakeTensorMode
+from torch.fx.experimental.proxy_tensor import make_fx
 from torch.nn import functional
 from trainyard.watch import Watcher, figures
 
@@ -234,7 +236,7 @@ def test_copies_of_a_watched_model_know_nothing_of_it(reports: Reports) -> None:
     assert not reports
 
 
-@pytest.mark.filterwarnings("ignore:Using `torch.compile")
+@pytest.mark.filterwarnings("error:Using `torch.compile")
 @pytest.mark.parametrize("watches_first", [False, True])
 def test_a_model_is_not_compiled_again_and_again(reports: Reports, watches_first: bool) -> None:
     graphs: list[Any] = []
@@ -244,14 +246,53 @@ def test_a_model_is_not_compiled_again_and_again(reports: Reports, watches_first
         return graph
 
     model = Net()
+    optimizer = watched(reports, model)[1] if watches_first else None
     compiled: Any = torch.compile(model, backend=backend, fullgraph=True)
     try:
-        train(compiled, watched(reports, model if watches_first else compiled)[1], 12)
+        train(compiled, optimizer or watched(reports, compiled)[1], 12)
     finally:
         torch.compiler.reset()
         torch._dynamo.utils.counters.clear()
-    assert len(graphs) <= 1 + watches_first
+    assert len(graphs) == 1
     assert reports[-1]["figures"]["first"]["gradient"] > 0
+
+
+def graph_size(module: Any) -> int:
+    return len(list(module.graph.nodes))
+
+
+def with_fake_tensors(model: Any, x: Tensor) -> Any:
+    with FakeTensorMode(allow_non_fake_inputs=True):
+        return model(x).shape
+
+
+TRANSFORMS: dict[str, Callable[[Any, Tensor], Any]] = {
+    "trace": lambda model, x: len(list(torch.jit.trace(model, x).inlined_graph.nodes())),
+    "script": lambda model, x: torch.jit.script(model)(x).tolist(),
+    "export": lambda model, x: graph_size(torch.export.export(model, (x,))),
+    "strict export": lambda model, x: graph_size(torch.export.export(model, (x,), strict=True)),
+    "fx": lambda model, x: graph_size(torch.fx.symbolic_trace(model)),
+    "make_fx": lambda model, x: graph_size(make_fx(model)(x)),
+    "fake": with_fake_tensors,
+    "vmap": lambda model, x: torch.vmap(torch.func.jacrev(model))(x).tolist(),
+}
+
+
+@pytest.mark.filterwarnings("ignore:`torch.jit")
+@pytest.mark.parametrize("name", TRANSFORMS)
+def test_a_watched_model_is_traced_as_any_other(reports: Reports, name: str) -> None:
+    model, x = nn.Sequential(nn.Linear(8, 4), nn.ReLU(), nn.Linear(4, 3)), torch.randn(32, 8)
+    try:
+        _, optimizer = watched(reports, model)
+        while_watched = TRANSFORMS[name](model, x)
+        twin = copy.deepcopy(model)
+        train(model, optimizer, 1)
+        reports.watchers[0].close()
+        assert while_watched == TRANSFORMS[name](twin, x)
+    finally:
+        torch.compiler.reset()
+        torch._dynamo.utils.counters.clear()
+    assert reports[0]["figures"]["0"]["gradient"] > 0
 
 
 def test_distributed_data_parallel_is_unwrapped(reports: Reports, tmp_path: Path) -> None:

@@ -41,12 +41,16 @@ def present(figures: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in figures.items() if value is not None}
 
 
+def local(tensor: Tensor) -> Tensor:
+    """This rank's part of a DTensor. Computing with the whole would wait for the other ranks."""
+    return getattr(tensor, "_local_tensor", tensor).detach()
+
+
 def first_tensor(value: Any) -> Tensor | None:
     """Looks into tuples and dictionaries, and passes over a loss that a model returns."""
     if isinstance(value, Tensor):
         dense = value.layout == torch.strided and not value.is_nested and not value.is_complex()
-        # The tensors inside vmap and its relatives must not leave it.
-        plain = dense and not torch._C._functorch.is_functorch_wrapped_tensor(value)
+        plain = dense and not value.is_meta and not hasattr(value, "_local_tensor")
         return value if plain and value.dim() and value.numel() else None
     parts = list(value.values()) if isinstance(value, Mapping) else value
     found = map(first_tensor, parts) if isinstance(parts, list | tuple) else ()
@@ -55,7 +59,7 @@ def first_tensor(value: Any) -> Tensor | None:
 
 def sample(tensor: Tensor, most: int) -> Tensor:
     """Copies the same places in each call."""
-    tensor = tensor.detach()
+    tensor = local(tensor)
     if tensor.numel() <= most:
         return tensor.reshape(-1).to(torch.float32, copy=True)
     places = _places(tensor.numel(), most, tensor.device)
@@ -83,10 +87,11 @@ def mean_and_deviation(tensor: Tensor) -> Tensor:
 
 
 def root_mean_square(gradients: list[Tensor]) -> Tensor:
+    gradients = list(map(local, gradients))
     stored = [it.coalesce().values() if it.is_sparse else it for it in gradients]
     # PyTorch adds up in float32 anyway, but the result may not fit into a float16.
     wider = {torch.float16: torch.float32}
-    norms = [torch.linalg.vector_norm(it.detach(), dtype=wider.get(it.dtype)) for it in stored]
+    norms = [torch.linalg.vector_norm(it, dtype=wider.get(it.dtype)) for it in stored]
     size = sum(it.numel() for it in gradients)
     norm: Tensor = torch.linalg.vector_norm(torch.stack(norms).float())
     return norm / math.sqrt(size)
@@ -113,7 +118,7 @@ def flat_share(kind: str, output: Tensor) -> Tensor:
 
 def silent_share(gradients: list[Tensor]) -> Tensor:
     """The share of the units, in dimension 0, whose parameters all have no gradient."""
-    units = [(it.detach()[..., None], list(range(1, it.dim() + 1))) for it in gradients]
+    units = [(it[..., None], list(range(1, it.dim() + 1))) for it in gradients]
     silent = [(it.amax(others) == 0) & (it.amin(others) == 0) for it, others in units]
     return torch.stack(silent).all(0).float().mean()
 

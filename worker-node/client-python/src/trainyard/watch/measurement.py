@@ -63,7 +63,13 @@ class Measurement:
         if not self._rows.compiled and not _has_compiled():
             called = self._guarded(self._forward.called)
             self._module_hook = nn.modules.module.register_module_forward_hook(called)
-            self._hooks.append(self._module_hook)
+            adopted = nn.modules.module.register_module_module_registration_hook(self._adopted)
+            self._hooks += [self._module_hook, adopted]
+
+    def _adopted(self, parent: nn.Module, *_: Any) -> None:
+        """torch.compile and a strict torch.export wrap the model, and bear no hook on modules."""
+        if type(parent).__module__.startswith("torch._dynamo"):
+            self._module_hook.remove()
 
     def detach(self) -> None:
         self._forward.detach()
@@ -122,6 +128,7 @@ class Measurement:
 
     def _measure_silence(self, row: Row) -> None:
         gradients = [it.grad for it in row.parameters if it.grad is not None and it.dim()]
+        gradients = list(map(figures.local, gradients))
         if row in self._forward.enough_values and len({len(it) for it in gradients}) == 1:
             self._silent[row] = figures.silent_share(gradients)
 
@@ -197,7 +204,7 @@ class Measurement:
 def _is_empty(gradient: Tensor | None) -> bool:
     if gradient is not None and gradient.is_sparse:
         gradient = gradient.coalesce().values()
-    return gradient is None or not bool(gradient.any())
+    return gradient is None or not bool(figures.local(gradient).any())
 
 
 def _misses_training(row: Row) -> bool:

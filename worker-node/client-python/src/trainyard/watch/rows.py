@@ -8,6 +8,8 @@ from typing import Any
 import torch
 from torch import nn
 
+from .figures import local
+
 # With these limits, a sample and the description of its rows take less than 300 kB.
 MAX_ROWS = 300
 _MAX_TEXT = 80
@@ -57,8 +59,8 @@ class Row:
         """PyTorch draws them evenly up to a bound, which training soon takes some of them past."""
         if self.kind not in ("dense", "conv") or not self.weights:
             return False
-        weight = self.weights[0].detach()
-        bound = math.sqrt(len(weight) / weight.numel())
+        bound = math.sqrt(len(self.weights[0]) / self.weights[0].numel())
+        weight = local(self.weights[0])
         return weight.numel() >= 32 and 0.8 * bound < float(weight.abs().max()) <= 1.00001 * bound
 
     def view(self, last: bool) -> dict[str, Any]:

@@ -16,6 +16,7 @@ from torch.optim.optimizer import (
     register_optimizer_step_post_hook,
     register_optimizer_step_pre_hook,
 )
+from torch.utils._python_dispatch import is_in_torch_dispatch_mode
 
 from .forward import Json
 from .measurement import Measurement, parameters_of
@@ -91,6 +92,8 @@ class Watcher:
             except Exception as error:
                 self._stop(f"{type(error).__name__}: {error}")
 
+        # Otherwise torch.save warns of a tensor that has this hook.
+        torch.utils.hooks.unserializable_hook(hook)
         return hook
 
     def _stop(self, reason: str) -> None:
@@ -168,8 +171,12 @@ class Watcher:
 
 
 def _is_recording() -> bool:
-    """Reading a value would break the graph that torch.compile or a CUDA stream records."""
+    """A measurement would break the graph that PyTorch records, or become a part of it."""
     return bool(
         torch.compiler.is_compiling()
+        or torch.jit.is_tracing()
+        # Such modes trace for make_fx, compute with fake tensors, or cache for checkpointing.
+        or is_in_torch_dispatch_mode()
+        or torch._C._are_functorch_transforms_active()
         or (torch.cuda.is_initialized() and torch.cuda.is_current_stream_capturing())
     )
