@@ -185,8 +185,11 @@ class Cluster:
         return person.caller(self._rest)
 
     def runs(self, *, mine: bool = False, **filters: Any) -> pd.DataFrame:
-        """All runs, newest first. The filters are those of REST, such as `state` and `tag`."""
-        return self._frame(self._all("runs", filters), mine)
+        """All runs, newest first. The filters are those of REST, such as `state` and `tag`.
+
+        A script has the model "script", and its settings in columns such as `config.lr`.
+        """
+        return self._frame([self._complete(run) for run in self._all("runs", filters)], mine)
 
     def models(self, *, mine: bool = False) -> pd.DataFrame:
         return self._frame(self._all("models", {}), mine)
@@ -204,7 +207,20 @@ class Cluster:
             records = [record for record in records if record.get("submittedBy") == caller]
         if any("submittedBy" in record for record in records):
             records = [r | {"submittedBy": r.get("submittedBy", "host")} for r in records]
-        return frames.of_records(records)
+        configs = [record.get("script", {}).pop("config", {}) for record in records]
+        return frames.of_records(records).join(frames.of_settings(configs).add_prefix("config."))
+
+    def _complete(self, run: Json) -> Json:
+        """In a list, a script lacks its settings and files, and has stand-ins for a model's."""
+        if "script" not in run:
+            return run
+        try:
+            run = Run(self._rest, run["runId"]).details()
+        except TrainyardError as error:
+            # It was deleted after the list was made.
+            if error.code != "RUN_NOT_FOUND":
+                raise
+        return run | {"model": "script", "dataset": None, "hyperparameters": {}}
 
     def _all(self, kind: str, filters: Json) -> list[Json]:
         records: list[Json] = []

@@ -122,3 +122,12 @@ def of_records(records: list[Json]) -> pd.DataFrame:
             with contextlib.suppress(ValueError):
                 frame[name] = pd.to_datetime(frame[name], format="ISO8601")
     return frame
+
+
+def of_settings(configs: list[dict[str, str]]) -> pd.DataFrame:
+    """The master keeps a script's settings as texts. A column of numbers gets their type back."""
+    frame = pd.DataFrame(configs)
+    for name in frame.columns:
+        with contextlib.suppress(ValueError):
+            frame[name] = pd.to_numeric(frame[name])
+    return frame

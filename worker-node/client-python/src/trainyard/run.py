@@ -48,8 +48,8 @@ class Run:
     def metrics(self, per: str = "epoch") -> pd.DataFrame:
         """The loss, score and speed of each "epoch", or of each reported "iteration".
 
-        For a script, it is the `name`, `step` and `value` of up to 1,000 means for each name, or
-        with "iteration" of all that was logged.
+        For a script, it is the `name`, `step` and `value` of up to 1,000 logged values for each
+        name, among them the extremes, or with "iteration" of all that was logged.
         """
         if per not in ("epoch", "iteration"):
             raise ValueError(f'per must be "epoch" or "iteration", not {per!r}.')
