@@ -1,6 +1,7 @@
 """Scripts that report to the real master."""
 
 import argparse
+import json
 import logging
 import math
 import pickle
@@ -89,6 +90,18 @@ OWN_HANDLER = f"signal.signal(signal.SIGTERM, lambda *_: sys.exit(0)); {TERMINAT
         ("with run: raise SystemExit(3)", 3, "FAILED", "3"),
         ("raise ValueError('two\\nlines')", 1, "FAILED", "ValueError: two lines"),
         ("sys.exit('no data')", 1, "FAILED", "no data"),
+        ("raise SystemExit(3)", 3, "FAILED", "3"),
+        ("exit(4)", 4, "FAILED", "4"),
+        ("raise SystemExit(0)", 0, "SUCCEEDED", ""),
+        ("try: raise SystemExit(2)\nexcept SystemExit as e: e.code", 0, "SUCCEEDED", ""),
+        ("with run: pass\nsys.exit(1)", 1, "SUCCEEDED", ""),
+        ("try: raise KeyboardInterrupt\nexcept BaseException: sys.exit(1)", 1, "CANCELLED", "Ctrl"),
+        (
+            "class SIGTERMException(SystemExit): pass\nraise SIGTERMException",
+            0,
+            "FAILED",
+            "SIGTERM",
+        ),
         ("try: sys.exit(2)\nexcept SystemExit: pass", 0, "SUCCEEDED", ""),
         ("try: 1 / 0\nfinally: run.finish()", 1, "FAILED", "ZeroDivisionError"),
         (TERMINATE, -15, "FAILED", "SIGTERM"),
@@ -110,6 +123,50 @@ def test_the_run_ends_as_the_script_does(cluster, tmp_path, ending, code, state,
     assert (ended.returncode, stored.details()["state"]) == (code, state), ended.stderr
     assert reason in stored.details()["reason"]
     assert logged(stored) == [(0, 1)]
+
+
+@pytest.mark.parametrize(("code", "state"), [(0, "SUCCEEDED"), (5, "FAILED")])
+def test_the_code_of_an_exit_around_init_is_kept(cluster, tmp_path, code, state):
+    source = f"""
+        def main():
+            trainyard.init({tmp_path.name!r})
+            return {code}
+        sys.exit(main())
+        """
+
+    assert scripts.run(tmp_path, source).returncode == code
+
+    details = cluster.run(tmp_path.name).details()
+    assert (details["state"], details["script"]["exitCode"]) == (state, code)
+
+
+def test_a_long_curve_keeps_its_extremes(cluster, command):
+    for name, steps in (("short-curve", 500), ("long-curve", 20_000)):
+        with trainyard.init(name) as run:
+            for step in range(steps):
+                run.log({"loss": {100: 50, 300: 0.01}.get(step, 1)})
+
+    curve = cluster.run("long-curve").metrics()
+    compared = json.loads(command("compare", "short-curve", "long-curve", "--json"))
+
+    assert curve.query("value != 1")[["step", "value"]].values.tolist() == [[100, 50], [300, 0.01]]
+    assert (len(curve) <= 1000, curve.step.iloc[-1]) == (True, 19_999)
+    figures = {"best": 0.01, "last": 1, "min": 0.01, "max": 50}
+    assert [outcome["trainLoss"] for outcome in compared["outcomes"]] == [figures] * 2
+
+
+def test_a_list_of_runs_has_the_settings_of_the_script(cluster):
+    with trainyard.init(config={"lr": 0.3, "netName": "vit"}, tags=["listed"]) as run:
+        run.save(__file__, "test.py")
+
+    row = cluster.runs(tag="listed").iloc[0].dropna()
+
+    assert row.filter(regex="^(model|dataset|hyperparameters|config)").to_dict() == {
+        "model": "script",
+        "config.lr": 0.3,
+        "config.netName": "vit",
+    }
+    assert [file["name"] for file in row["script.files"]] == ["test.py"]
 
 
 def test_a_disk_that_stays_full_does_not_keep_the_script(cluster, tmp_path):
@@ -156,6 +213,16 @@ def test_inside_trainyard_run_there_is_one_run(cluster, tmp_path):
     assert "ValueError: no data" in stored.details()["reason"]
     assert stored.details()["script"]["config"] == {"lr": "0.1"}
     assert (logged(stored), list(stored.files().name)) == ([(0, 1)], ["train.py"])
+
+
+def test_inside_trainyard_run_a_refused_tag_loses_no_points(cluster, tmp_path):
+    source = "trainyard.init(tags=['long' * 20]).log({'loss': 1})"
+    launcher = [PROGRAM, "run", "--name", "long-tag", "--", sys.executable]
+
+    ended = scripts.run(tmp_path, source, launcher)
+
+    assert "neither its name nor its tags" in ended.stderr
+    assert logged(cluster.run("long-tag")) == [(0, 1)]
 
 
 def test_a_copy_of_a_run_does_nothing(cluster):

@@ -172,16 +172,76 @@ def test_only_the_temporary_spools_of_dead_scripts_are_removed(relay, tmp_path, 
     assert list(tmp_path.glob("trainyard-*")) == [other]
 
 
-def test_watch_raises_only_for_what_is_no_module(relay, capsys, monkeypatch):
+def test_watch_never_raises(relay, capsys, monkeypatch):
     monkeypatch.setitem(sys.modules, "torch.nn", SimpleNamespace(Module=dict))
     monkeypatch.setitem(sys.modules, "trainyard.watch", None)
 
     with trainyard.init() as run:
         run.watch({})
-        with pytest.raises(TypeError, match="not list"):
-            run.watch([])
+        run.watch([])
 
-    assert "The model is not watched" in capsys.readouterr().err
+    said = capsys.readouterr().err
+    assert (said.count("The model is not watched"), said.count("not list")) == (2, 1)
+
+
+class Unprintable:
+    def __str__(self):
+        raise RuntimeError("no text")
+
+
+class Defaults:
+    lr = 0.1
+
+    def describe(self):
+        pass
+
+
+class Chosen(Defaults):
+    def __init__(self):
+        self.depth, self._cache = 2, {}
+
+
+CIRCLE = {"lr": 1}
+CIRCLE["self"] = CIRCLE
+
+
+@pytest.mark.parametrize(
+    ("config", "kept", "notice"),
+    [
+        ({"a.b": 1, "a": {"b": 2}}, {"a.b": "1", "duplicate.a.b": "2"}, 'the name "a.b"'),
+        ({1: "x", "1": "y"}, {"1": "x", "duplicate.1": "y"}, 'the name "1"'),
+        (CIRCLE, {"lr": "1"}, '"self" is left out'),
+        ({"odd": Unprintable(), "lr": 1}, {"lr": "1"}, '"odd" is left out'),
+        (SimpleNamespace(net=SimpleNamespace(depth=2)), {"net.depth": "2"}, None),
+        (Defaults, {"lr": "0.1"}, None),
+        (Chosen(), {"lr": "0.1", "depth": "2"}, None),
+        ("config.yaml", {}, "config needs a dict"),
+    ],
+)
+def test_a_setting_is_kept_or_named(relay, capsys, config, kept, notice):
+    with trainyard.init(config=config, tags=7) as run:
+        run.log({"loss": 1})
+
+    said = capsys.readouterr().err
+    assert (relay.batches[1].get("config", {}), steps(relay)) == (kept, [0])
+    assert notice in said if notice else not said
+
+
+def test_a_script_goes_on_if_init_fails(capsys):
+    with trainyard.init(address="no-token") as run:
+        run.log({"loss": 1})
+
+    assert capsys.readouterr().err.splitlines() == [
+        "Trainyard: This script goes on without a run:"
+        " An address needs a token: `trainyard token` prints it."
+    ]
+
+
+def test_the_last_notice_says_that_there_are_more(relay, capsys):
+    with trainyard.init() as run:
+        run.log({f"text {number}": "a" for number in range(200)})
+
+    assert "further notices" in capsys.readouterr().err.splitlines()[-1]
 
 
 def test_a_batch_that_was_cut_off_is_not_sent(relay):

@@ -1,6 +1,7 @@
 """Scripts with the real PyTorch, which is too large for the client's own environment."""
 
 import os
+import sys
 from pathlib import Path
 
 import pytest
@@ -55,17 +56,39 @@ def test_tensors_watch_and_the_workers_of_a_data_loader(cluster, tmp_path):
     assert list(cluster.run("tensors").network().statistics.iteration) == [1, 2]
 
 
-def test_torchrun_makes_one_run(cluster, tmp_path):
+def test_torchrun_makes_one_run_and_rank_0_never_waits_for_the_others(cluster, tmp_path):
     source = """
+        import torch
+        from torch.distributed import fsdp, tensor
+
+        torch.distributed.init_process_group("gloo")
+        mesh = tensor.init_device_mesh("cpu", (2,))
+        model = torch.nn.Sequential(torch.nn.Linear(8, 16), torch.nn.ReLU(), torch.nn.Linear(16, 2))
+        optimizer = torch.optim.SGD(fsdp.fully_shard(model, mesh=mesh).parameters(), 0.1)
+        rank = mesh.get_rank()
         with trainyard.init("two-ranks") as run:
-            run.log({"loss": int(os.environ["RANK"]) + 1})
+            run.watch(model, optimizer)
+            for _ in range(3):
+                optimizer.zero_grad()
+                model(torch.randn(32, 8)).square().mean().backward()
+                optimizer.step()
+            spread = model[0].weight.sum()
+            whole = spread.redistribute(placements=[tensor.Replicate()]) * 0 + 7
+            run.log({"loss": rank + 1, f"rank{rank}/whole": whole, "spread": spread})
             run.save(__file__)
+        torch.distributed.barrier()
+        torch.distributed.destroy_process_group()
         """
     torchrun = [PYTHON, "-m", "torch.distributed.run", "--nproc-per-node=2"]
     loopback = ["--rdzv-backend=c10d", "--rdzv-endpoint=127.0.0.1:0", "--local-addr=127.0.0.1"]
+    interface = "lo0" if sys.platform == "darwin" else "lo"
 
-    ended = scripts.run(tmp_path, source, torchrun + loopback)
+    ended = scripts.run(tmp_path, source, torchrun + loopback, GLOO_SOCKET_IFNAME=interface)
 
     assert ended.returncode == 0, ended.stderr
     assert list(cluster.runs(q="two-ranks").state) == ["SUCCEEDED"]
-    assert logged(cluster.run("two-ranks")) == [(0, 1)]
+    stored = cluster.run("two-ranks")
+    assert stored.metrics().values.tolist() == [["loss", 0, 1], ["rank0/whole", 0, 7]]
+    assert '"spread" is left out: all ranks' in ended.stderr
+    assert ended.stderr.count("leaves out loss, rank1/whole") == 1
+    assert list(stored.network().statistics.query("layer == '0'").gradient > 0) == [True] * 3

@@ -1,7 +1,8 @@
 """Finds out how a script ends."""
 
 import atexit
-import dis
+import ctypes
+import gc
 import os
 import signal
 import sys
@@ -29,8 +30,11 @@ _hooked = False
 def of(error: BaseException | None) -> Json:
     if error is None:
         return {"state": "SUCCEEDED"}
-    if isinstance(error, KeyboardInterrupt):
+    if isinstance(error, KeyboardInterrupt) or _answers_interrupt(error):
         return {"state": "CANCELLED"}
+    # With this SystemExit, Lightning answers SIGTERM, and exits with 0.
+    if type(error).__name__ == "SIGTERMException":
+        return _TERMINATED | {"exitCode": None}
     if not isinstance(error, SystemExit):
         reason = traceback.format_exception_only(error)
         # A syntax error begins with the indented lines of its source.
@@ -42,6 +46,14 @@ def of(error: BaseException | None) -> Json:
         signed = (code + 2**31) % 2**32 - 2**31
         return {"state": "FAILED" if code else "SUCCEEDED", "exitCode": signed}
     return {"state": "FAILED", "reason": values.text(error.code, _REASON_LENGTH), "exitCode": 1}
+
+
+def _answers_interrupt(error: BaseException) -> bool:
+    """Lightning and Click catch the KeyboardInterrupt, and then exit with 1."""
+    cause = error.__context__ if isinstance(error, SystemExit) else None
+    while cause is not None and not isinstance(cause, KeyboardInterrupt):
+        cause = cause.__context__
+    return cause is not None
 
 
 def add(finish: Finish) -> None:
@@ -80,13 +92,12 @@ def _terminate(number: int, _frame: FrameType | None) -> None:
 
 
 class _ExitHooks:
-    """Python tells `atexit` nothing about the reason, and `excepthook` nothing of `sys.exit`."""
+    """Python tells `atexit` nothing about the reason, and `excepthook` nothing of SystemExit."""
 
     def __init__(self) -> None:
-        self._error: BaseException | None = None
-        self._exit_call: tuple[Any, FrameType] | None = None
+        self._end = of(None)
         self._show, sys.excepthook = sys.excepthook, self._uncaught
-        self._leave, sys.exit = sys.exit, self._exit
+        self._observe_exit_code()
         atexit.register(self._finish)
         if hasattr(os, "register_at_fork"):
             os.register_at_fork(after_in_child=self._forget)
@@ -95,24 +106,45 @@ class _ExitHooks:
         self, kind: type[BaseException], error: BaseException, trace: TracebackType | None
     ) -> None:
         # The interactive prompt goes on after an exception.
-        self._error = None if hasattr(sys, "ps1") else error
+        self._end = of(None if hasattr(sys, "ps1") else error)
         self._show(kind, error, trace)
 
-    def _exit(self, code: Any = None, /) -> NoReturn:
-        if _is_main_thread():
-            *_, (outermost, _line) = traceback.walk_stack(sys._getframe())
-            self._exit_call = code, outermost
-        self._leave(code)
+    def _observe_exit_code(self) -> None:
+        """To exit, the interpreter reads the attribute `code` when no Python frame is left.
+
+        Only a trace function would see that exception, too, and it would slow down the script.
+        """
+        slot = vars(SystemExit)["code"]
+
+        def code(error: SystemExit) -> Any:
+            if sys._getframe().f_back is None:
+                self._end = of(error)
+            return slot.__get__(error)
+
+        (attributes,) = gc.get_referents(vars(SystemExit))
+        attributes["code"] = property(code, slot.__set__, slot.__delete__)
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(SystemExit))
 
     def _finish(self) -> None:
-        if self._error is None and self._exit_call:
-            code, frame = self._exit_call
-            # A script that has reached its last line has caught the SystemExit.
-            if not dis.opname[frame.f_code.co_code[frame.f_lasti]].startswith("RETURN"):
-                self._error = SystemExit(code)
         for finish in list(_open):
-            finish(of(self._error), float("inf"))
+            finish(self._end, float("inf"))
 
     def _forget(self) -> None:
         _open.clear()
         _restore_signal()
+
+
+def _exit(*status: Any, leave: Callable[..., NoReturn] = sys.exit) -> NoReturn:
+    try:
+        leave(*status)
+    except SystemExit:
+        # Catching it has created the exception object.
+        raise
+
+
+# Before Python 3.12, the built-in sys.exit creates no exception object whose code could be read.
+# It is replaced at the import, because `sys.exit(main())` looks it up before `init` is called.
+if sys.version_info < (3, 12):
+    _script = vars(sys.modules["__main__"])
+    _script.update({name: _exit for name, value in _script.items() if value is sys.exit})
+    sys.exit = _exit

@@ -20,8 +20,10 @@ class Messages:
 
     def say(self, text: str, topic: str | None = None) -> None:
         """Of the messages with the same `topic`, only the first is printed."""
-        if (topic or text) in self._said or (len(self._said) >= _MOST and not topic):
+        if (topic or text) in self._said:
             return
+        if len(self._said) >= _MOST and not topic:
+            return self.say("There are further notices, which are not printed.", "further")
         self._said.add(topic or text)
         # Its address is a secret.
         text = text.replace(self._relay, "TRAINYARD_RUN_URL") if self._relay else text

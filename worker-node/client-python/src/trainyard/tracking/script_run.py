@@ -33,35 +33,38 @@ def init(
 ) -> "ScriptRun":
     """Begins a run for this script, without waiting for the cluster.
 
-    `config` is a dict, a dataclass or the result of argparse. `address` and `token` are those of
-    `connect`. At the end, the script waits until all is sent, or until the cluster has been away
-    for `patience` seconds.
+    `config` is a dict, a dataclass, or an object such as the result of argparse. `address` and
+    `token` are those of `connect`. At the end, the script waits until all is sent, or until the
+    cluster has been away for `patience` seconds. Never raises.
     """
-    settings = dict(values.settings({} if config is None else config))
     run = ScriptRun()
     if not origin.reports():
         return run
-    request = {
-        "script": origin.script(),
-        "name": None if name is None else values.text(name, 1000),
-        "tags": [
-            values.text(tag, 1000) for tag in ([tags] if isinstance(tags, str) else tags or ())
-        ],
-    }
-    if relay := os.environ.get("TRAINYARD_RUN_URL", "").rstrip("/"):
-        # The relay's `runId` only tells the senders of one run apart.
-        run._id_field = "id"
-        # The address has the secret, and is gone with this process.
-        run._begin(request, settings, lambda: Rest(lambda: (relay, "none"), 0), None, patience)
-    else:
-        cluster = hashlib.sha256(destination(address, token, 0)[1].encode()).hexdigest()[:16]
-        folder = local.home().absolute() / "spool" / cluster
-        run._begin(request, settings, lambda: destination(address, token, 0)[0], folder, patience)
+    try:
+        settings = values.settings({} if config is None else config, run._messages.say)
+        words = tags if isinstance(tags, Iterable) and not isinstance(tags, str) else [tags]
+        request = {
+            "script": origin.script(),
+            "name": None if name is None else values.text(name, 1000),
+            "tags": [values.text(tag, 1000) for tag in words if tag is not None],
+        }
+        run._patience = float(patience)
+        if relay := os.environ.get("TRAINYARD_RUN_URL", "").rstrip("/"):
+            # The relay's `runId` only tells the senders of one run apart.
+            run._id_field = "id"
+            # The address has the secret, and is gone with this process.
+            run._begin(request, settings, lambda: Rest(lambda: (relay, "none"), 0), None)
+        else:
+            cluster = hashlib.sha256(destination(address, token, 0)[1].encode()).hexdigest()[:16]
+            folder = local.home().absolute() / "spool" / cluster
+            run._begin(request, settings, lambda: destination(address, token, 0)[0], folder)
+    except Exception as error:
+        run._messages.say(f"This script goes on without a run: {error}", "no run")
     return run
 
 
 class ScriptRun:
-    """`init` creates it. In other ranks and in the workers of a DataLoader, it does nothing."""
+    """`init` creates it. In other ranks and in the workers of a DataLoader, it keeps nothing."""
 
     def __init__(self) -> None:
         self._process: int | None = None
@@ -70,6 +73,7 @@ class ScriptRun:
         self._watcher: Any = None
         self._id_field = "runId"
         self._step = -1
+        self._patience = 0.0
 
     def __enter__(self) -> "ScriptRun":
         return self
@@ -96,9 +100,9 @@ class ScriptRun:
 
         Without `step`, it is one more than in the previous call.
         """
-        if not self._is_active():
-            return
         try:
+            if not self._takes(values):
+                return
             number = self._step + 1 if step is None else int(step)
             if not 0 <= number < 2**63:
                 raise ValueError("the step must be 0 or more")
@@ -110,13 +114,13 @@ class ScriptRun:
     def watch(self, model: Any, optimizer: Any = None) -> None:
         """Measures the layers of a `torch.nn.Module` now and then, for the diagnosis.
 
-        It takes the place of an earlier call, and raises only if `model` is no module.
+        It takes the place of an earlier call. Never raises.
         """
         if not self._is_active():
             return
-        if not isinstance(model, getattr(sys.modules.get("torch.nn"), "Module", ())):
-            raise TypeError(f"watch needs a torch.nn.Module, not {type(model).__name__}.")
         try:
+            if not isinstance(model, getattr(sys.modules.get("torch.nn"), "Module", ())):
+                raise TypeError(f"watch needs a torch.nn.Module, not {type(model).__name__}")
             from ..watch import Watcher
 
             if self._watcher:
@@ -130,7 +134,7 @@ class ScriptRun:
 
         The name is its path from the working folder, or else its last part. Never raises.
         """
-        if not self._is_active():
+        if not self._takes([path]):
             return
         try:
             file, here = Path(os.path.abspath(path)), Path.cwd()
@@ -154,14 +158,8 @@ class ScriptRun:
         settings: dict[str, str],
         connect: Callable[[], Rest],
         folder: Path | None,
-        patience: float,
     ) -> None:
-        try:
-            self._spool = self._create_spool(folder, request)
-        except OSError as error:
-            self._messages.say(f"This script gets no run, because it cannot write: {error}.")
-            return
-        self._patience = patience
+        self._spool = self._create_spool(folder, request)
         self._delivery = Delivery(self._spool, connect, self._messages, folder)
         self._recorder = Recorder(self._spool, self._messages, self._delivery.wake)
         self._recorder.add_settings(settings)
@@ -182,11 +180,23 @@ class ScriptRun:
             self._messages.say("The run has ended, so it takes nothing more.")
         return self._process == os.getpid()
 
+    def _takes(self, names: Iterable[object]) -> bool:
+        """Another rank, a worker or a copy of the run says once that it keeps nothing."""
+        if self._process not in (0, os.getpid()):
+            self._messages.say(
+                "Only the process that has begun the run (rank 0) can log and save."
+                f" This one leaves out {', '.join(map(str, names))} and all that follows.",
+                "no run",
+            )
+        return self._is_active()
+
     def _snapshots(self, logged: Mapping[str, Any]) -> dict[str, float | values.Pending]:
         taken = {}
         for name, value in logged.items():
             try:
                 taken[name] = values.snapshot(value)
+            except values.ShardedError:
+                self._messages.say(f'"{name}" is left out: all ranks must call its full_tensor().')
             except Exception:
                 kind = type(value).__name__
                 self._messages.say(f'"{name}" is left out: this {kind} is not one number.')

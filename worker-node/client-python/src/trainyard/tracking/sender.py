@@ -84,10 +84,12 @@ class Sender:
             if error.code == "NOT_FOUND":
                 sentence = "The cluster needs Trainyard 0.7.0 or later for scripts."
                 raise TrainyardError("UPGRADE_NEEDED", sentence) from error
-            if error.field not in ("name", "tags"):
+            # The relay of `trainyard run` names no field.
+            if error.field not in ("name", "tags") and error.code != "INVALID_REQUEST":
                 raise
+            run = send({"script": request["script"]})
             self._messages.say(f"The run gets neither its name nor its tags: {error.detail}")
-            return send({"script": request["script"]})
+            return run
 
     def _send_segment(self, rest: Rest, segment: Path) -> bool:
         # What follows the last line break is a batch that was never completed.
