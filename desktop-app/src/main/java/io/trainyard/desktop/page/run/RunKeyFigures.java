@@ -98,15 +98,26 @@ record RunKeyFigures(
       // It ended before the first iteration, or its metrics are not loaded yet.
       return figure("epoch", LocalFormats.NONE, "");
     }
-    String key =
-        result == null && RunTexts.followsClock(run) ? "run.figure.ofAbout" : "run.figure.of";
+    boolean timed = result == null && RunTexts.followsClock(run);
+    int planned =
+        timed && progress == null && newest != null
+            ? newest.epochs()
+            : EarlyStopping.plannedEpochs(run);
     return figure(
         "epoch",
         // Metrics are newer than the run's progress.
-        texts.get(key, epoch, Math.max(epoch, EarlyStopping.plannedEpochs(run))),
+        texts.get(timed ? "run.figure.ofAbout" : "run.figure.of", epoch, Math.max(epoch, planned)),
         EarlyStopping.epochOf(run) == null
-            ? texts.get("run.figure.done", formats().percent(RunTexts.progress(run)))
+            ? texts.get("run.figure.done", formats().percent(done()))
             : texts.get("run.figure.stoppedEarly"));
+  }
+
+  /** A run that has ended without a model may have trained beyond its last checkpoint. */
+  private double done() {
+    Metric.Iteration newest = telemetry.newest();
+    return run.state().isTerminal() && run.result() == null && newest != null
+        ? (double) newest.iteration() / Math.max(1, newest.totalIterations())
+        : RunTexts.progress(run);
   }
 
   /** The latest reported loss, at which the curve ends however it is smoothed. */

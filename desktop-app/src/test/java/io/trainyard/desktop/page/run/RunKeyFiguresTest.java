@@ -51,6 +51,21 @@ class RunKeyFiguresTest {
   }
 
   @Test
+  void aCancelledRunWithoutACheckpointShowsHowFarItCame() {
+    telemetry.metrics(
+        ExampleRun.metrics().metrics().stream().filter(m -> m.iteration() <= 1_290).toList());
+    RunView run =
+        SampleRuns.run(
+            "a",
+            RunState.CANCELLED,
+            json -> json.remove(List.of("checkpoint", "progress", "result")));
+
+    var figures = new RunKeyFigures(translations, run, telemetry, Instant.EPOCH, List.of());
+
+    assertThat(figures.all().get(0).caption()).matches("50.%.done");
+  }
+
+  @Test
   void moreEpochsThanExpectedDoNotProlongATimeBudget() {
     telemetry.expect(Duration.ofMinutes(30));
     telemetry.metrics(

@@ -33,6 +33,9 @@ final class AttemptController implements TrainingSessionListener {
   /** At a shutdown, the longest wait for the last checkpoint. */
   static final Duration SAVE_TIMEOUT = Duration.ofSeconds(8);
 
+  /** After a cancel, so long may the training take to begin its checkpoint, or retry storing it. */
+  static final Duration CANCEL_SAVE_TIMEOUT = Duration.ofSeconds(6);
+
   /** The longest wait for the terminal event to be applied before the process ends. */
   static final Duration TERMINAL_EVENT_TIMEOUT = Duration.ofSeconds(8);
 
@@ -88,7 +91,8 @@ final class AttemptController implements TrainingSessionListener {
       return;
     }
     if (owned.intent() == RunPhase.Intent.CANCEL) {
-      stop(StopReason.CANCEL);
+      // Only a search gives a reason. Its trial keeps the checkpoint by which it was judged.
+      stop(script || owned.why() != null ? StopReason.DISCARD : StopReason.CANCEL);
     } else if (owned.intent() == RunPhase.Intent.PAUSE) {
       stop(StopReason.PAUSE);
     }
@@ -112,10 +116,22 @@ final class AttemptController implements TrainingSessionListener {
         session.saveAndStop();
         executor.schedule(SAVE_TIMEOUT, session::stop);
       }
-      case CANCEL, SUPERSEDED -> {
+      case CANCEL -> {
+        session.saveAndStop();
+        executor.schedule(CANCEL_SAVE_TIMEOUT, session::stop);
+        executor.schedule(STOP_TIMEOUT, this::enforceCancel);
+      }
+      case DISCARD, SUPERSEDED -> {
         session.stop();
         executor.schedule(STOP_TIMEOUT, () -> enforceStop(reason));
       }
+    }
+  }
+
+  /** A slow link may need longer for the checkpoint. The master limits that time. */
+  private void enforceCancel() {
+    if (session.progress().phase() != RunProgress.Phase.SAVING || !session.isWaiting()) {
+      enforceStop(StopReason.CANCEL);
     }
   }
 

@@ -7,6 +7,8 @@ enum StopReason {
   PAUSE(EndReasons.PAUSE),
   SHUTDOWN(EndReasons.SHUTDOWN),
   CANCEL(EndReasons.CANCEL),
+  /** A cancel without a last checkpoint: that of a script, or of a trial by its search. */
+  DISCARD(EndReasons.CANCEL),
   /** This worker no longer owns the attempt, so it appends no more events for it. */
   SUPERSEDED("SUPERSEDED");
 
@@ -24,7 +26,7 @@ enum StopReason {
     return switch (this) {
       case PAUSE -> "the run is paused";
       case SHUTDOWN -> "its worker shuts down";
-      case CANCEL -> "the run is cancelled";
+      case CANCEL, DISCARD -> "the run is cancelled";
       case SUPERSEDED -> "the run no longer belongs to this worker";
     };
   }

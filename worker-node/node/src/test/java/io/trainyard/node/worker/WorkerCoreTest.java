@@ -179,13 +179,29 @@ class WorkerCoreTest {
   }
 
   @Test
-  void cancelsARunWithinASecond() {
-    scenario.training("w1");
+  void cancelsARunWithinASecondAndKeepsItsLastIteration() {
+    VirtualWorker worker = scenario.training("w1");
+    VirtualTrainingSession training = training(worker);
+    scenario.await(() -> training.iteration() == 4);
 
     scenario.brokerJournal.append(new CancelRequested(RUN));
     scenario.advance(Duration.ofSeconds(1));
 
     assertThat(scenario.state()).isEqualTo(RunState.CANCELLED);
+    assertThat(scenario.run().resumeCheckpoint().orElseThrow().iteration())
+        .isEqualTo(training.iteration());
+  }
+
+  @Test
+  void aCancelDoesNotWaitForAStoreThatIsDown() {
+    VirtualWorker worker = scenario.training("w1");
+    scenario.store.disconnect();
+
+    scenario.brokerJournal.append(new CancelRequested(RUN));
+    scenario.advance(Duration.ofSeconds(9));
+
+    assertThat(scenario.state()).isEqualTo(RunState.CANCELLED);
+    assertThat(worker.endedBecause()).isNull();
   }
 
   @Test

@@ -36,8 +36,12 @@ final class CancelPauseTimeouts {
     stopRequests.keySet().retainAll(runIds);
   }
 
-  /** Returns the reason to take the attempt from its owner; empty if it is not late. */
-  Optional<String> findExpired(String runId, RunPhase.Owned owned) {
+  /**
+   * Returns the reason to take the attempt from its owner; empty if it is not late.
+   *
+   * @param saving whether the owner stores a checkpoint, for which a cancel waits as a pause does
+   */
+  Optional<String> findExpired(String runId, RunPhase.Owned owned, boolean saving) {
     if (owned.intent() == RunPhase.Intent.RUN) {
       stopRequests.remove(runId);
       return Optional.empty();
@@ -47,7 +51,8 @@ final class CancelPauseTimeouts {
         stopRequests.merge(runId, now, (old, next) -> old.isSameRequest(next) ? old : next);
     Duration passed = heartbeats.probeTimeSince(first.since());
     return switch (owned.intent()) {
-      case CANCEL -> expired(passed, CANCEL_TIMEOUT, EndReasons.CANCEL_TIMEOUT);
+      case CANCEL ->
+          expired(passed, saving ? PAUSE_TIMEOUT : CANCEL_TIMEOUT, EndReasons.CANCEL_TIMEOUT);
       case PAUSE -> expired(passed, PAUSE_TIMEOUT, EndReasons.PAUSE_TIMEOUT);
       case RUN -> Optional.empty();
     };

@@ -2,6 +2,7 @@ package io.trainyard.node.master.dispatch;
 
 import io.trainyard.contract.journal.JournalEvent.AttemptLost;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.master.WorkerRegistry;
@@ -87,7 +88,12 @@ final class LostAttemptDetector {
       boolean restarted = isClusterRestart(owned) && workers.countUp() == 0;
       return Optional.of(restarted ? EndReasons.CLUSTER_RESTARTED : EndReasons.NO_HEARTBEATS);
     }
-    return stopTimeouts.findExpired(runId, owned);
+    boolean saving =
+        workers
+            .progress(runId, owned.attempt())
+            .filter(progress -> progress.phase() == RunProgress.Phase.SAVING)
+            .isPresent();
+    return stopTimeouts.findExpired(runId, owned, saving);
   }
 
   /**

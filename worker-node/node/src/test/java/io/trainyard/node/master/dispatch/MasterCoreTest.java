@@ -20,6 +20,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptLimits;
@@ -288,6 +289,24 @@ class MasterCoreTest {
         .filteredOn(line -> "a".equals(line.runId()))
         .extracting(LogLine::message)
         .containsExactly("worker-1 died during attempt 1; the run continues from iteration 40");
+  }
+
+  @Test
+  void aCancelWaitsAMinuteForItsCheckpoint() {
+    scenario.running("a", one);
+    core = master("second");
+    advanceSilently(2);
+    scenario.then(new CancelRequested("a"));
+    RunProgress saving = new RunProgress("a", 1, RunProgress.Phase.SAVING, 1, 2, 5, 9, null, null);
+
+    for (int second = 0; second < 64; second++) {
+      core.onHeartbeat(TestHeartbeat.of(one).busy().training(saving), Instant.EPOCH);
+      advance(1);
+      assertThat(scenario.run("a").hasEnded() && second < 59).isFalse();
+    }
+
+    assertThat(journal.appended)
+        .containsExactly(new AttemptLost("a", 1, one, EndReasons.CANCEL_TIMEOUT));
   }
 
   @Test
