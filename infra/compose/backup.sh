@@ -40,9 +40,14 @@ restore() {
   fi
   # On another computer, the user can have another number.
   chown -R --reference=../secrets secrets/*
-  # Without a certificate, the sharing ends. Otherwise everyone who was removed since the backup would get in again.
-  rm -rf ../secrets/certificate secrets/certificate
-  mv secrets/* ../secrets/
+  # Without a certificate, the sharing ends. The next start replaces the secrets that other computers know.
+  if [ -e ../secrets/certificate ]; then
+    rm -rf ../secrets/{certificate,token,service-password}
+  fi
+  # The backup does not know which secrets were replaced since, or which tokens were revoked.
+  rm -rf secrets/{certificate,token,auth-header,service-password,kafka-client.properties} master/token-history
+  touch master/restored
+  find secrets -mindepth 1 -maxdepth 1 -exec mv -t ../secrets {} +
 }
 
 case "$*" in

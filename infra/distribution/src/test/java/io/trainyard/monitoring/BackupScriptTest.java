@@ -38,22 +38,26 @@ class BackupScriptTest {
       Files.createDirectories(folder.resolve(computer + "/volumes/master"));
       write(computer + "/" + TOKEN, computer);
     }
-    Files.setPosixFilePermissions(
-        folder.resolve("old/" + TOKEN), PosixFilePermissions.fromString("rw-------"));
     write("old/" + JOURNAL, "runs");
     file = folder.resolve("backup.tar.gz");
     assertThat(backup("old", "save >").exitCode()).isZero();
   }
 
   @Test
-  void restoresDataAndSecrets() throws IOException {
+  void restoresTheDataButNoSecretThatMayHaveBeenReplaced() throws IOException {
+    write("old/secrets/service-password", "old");
+    write("old/secrets/grafana-password", "old");
+    write("old/volumes/master/token-history/a.json", "{}");
+    assertThat(backup("old", "save >").exitCode()).isZero();
+
     ShellCommand.Result result = backup("new", "restore <");
 
     assertThat(result.exitCode()).as(result.err()).isZero();
     assertThat(folder.resolve("new/" + JOURNAL)).hasContent("runs");
-    assertThat(folder.resolve("new/" + TOKEN)).hasContent("old");
-    assertThat(Files.getPosixFilePermissions(folder.resolve("new/" + TOKEN)))
-        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(folder.resolve("new/" + TOKEN)).hasContent("new");
+    assertThat(folder.resolve("new/secrets/service-password")).doesNotExist();
+    assertThat(folder.resolve("new/secrets/grafana-password")).hasContent("old");
+    assertThat(folder.resolve("new/volumes/master").toFile().list()).containsExactly("restored");
   }
 
   @Test
@@ -64,6 +68,7 @@ class BackupScriptTest {
 
     assertThat(backup("new", "restore <").exitCode()).isZero();
     assertThat(key).doesNotExist();
+    assertThat(folder.resolve("new/" + TOKEN)).doesNotExist();
   }
 
   @Test

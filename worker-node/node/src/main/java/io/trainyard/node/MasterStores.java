@@ -40,6 +40,7 @@ import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.Recovery;
 import io.trainyard.node.team.Actions;
 import io.trainyard.node.team.People;
+import io.trainyard.node.team.RememberedTokens;
 import io.trainyard.node.team.StorageLimit;
 import io.trainyard.node.team.TokenRows;
 import io.trainyard.node.weights.Hub;
@@ -53,6 +54,7 @@ import io.trainyard.store.blob.DroppedCheckpoints;
 import io.trainyard.store.blob.UnreferencedBlobCounter;
 import io.trainyard.store.table.RunHistory;
 import java.io.File;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -157,7 +159,9 @@ final class MasterStores {
 
   /** Reads the tokens, and starts to follow the changes of other masters. */
   TokenRows startTokens() {
-    TokenRows tokens = new TokenRows(shared.stores().tokens(), shared.clock());
+    TokenRows tokens =
+        new TokenRows(
+            new RememberedTokens(shared.stores().tokens(), config.home()), shared.clock());
     ScheduledExecutorService thread = nodeResources.scheduler("tokens");
     var unused =
         thread.scheduleWithFixedDelay(
@@ -172,7 +176,7 @@ final class MasterStores {
     try {
       // This time is 0 without the file.
       new People(tokens).endSharing(Instant.ofEpochMilli(ended.lastModified()));
-    } catch (TrainyardException e) {
+    } catch (TrainyardException | UncheckedIOException e) {
       LoggerFactory.getLogger(MasterStores.class)
           .warn("The tokens of people cannot be revoked yet: {}", e.getMessage());
     }

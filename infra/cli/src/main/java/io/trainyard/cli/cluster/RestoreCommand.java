@@ -37,6 +37,9 @@ public final class RestoreCommand extends ProcessCommand {
             .formatted(
                 backup.createdAt().atZone(ZoneId.systemDefault()).toLocalDate(),
                 QuantityFormat.bytes(backup.bytes())));
+    console.print(
+        "Revoked tokens stay revoked. People need new invitations, and a backup from another"
+            + " computer also needs new predict tokens.");
     if (!yes && !console.confirm("Put it in place of the data in " + home.folder() + "?")) {
       console.print("Nothing has changed; --yes restores without this question.");
       return ExitCode.SOFTWARE;

@@ -83,6 +83,11 @@ public record TrainyardHome(Path folder) {
     return folder.resolve("sharing-ended");
   }
 
+  /** Has the time of the last restore. The master revokes older tokens that it has never seen. */
+  public Path restoredFile() {
+    return folder.resolve("restored");
+  }
+
   /** The bearer token. Created at first use. */
   public LocalAccessToken token() throws IOException {
     return LocalAccessToken.in(folder);

@@ -4,6 +4,7 @@ import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.process.HomeLock;
@@ -46,6 +47,7 @@ public record RestoreCommit(String former) implements Commit {
   public List<Job.Step> finish(TrainyardHome home) {
     List<Job.Step> steps = new ArrayList<>(moves(home, Restore.unpacked(home), home.folder()));
     steps.add(() -> requireData(home));
+    steps.add(() -> PrivateFile.write(home.restoredFile(), ""));
     LocalSecrets before = new LocalSecrets(new TrainyardHome(formerIn(home)));
     steps.add(() -> new LocalSecrets(home).replace(before.areShared()));
     steps.add(() -> PatientFiles.deleteTree(Restore.unpacked(home)));

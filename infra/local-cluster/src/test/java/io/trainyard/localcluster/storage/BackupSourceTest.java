@@ -130,6 +130,7 @@ class BackupSourceTest {
     assertThat(new Restore(home, backup).check().createdAt()).isEqualTo(NOW);
     restore(home, backup);
     assertThat(home.sharingEndedFile()).exists();
+    assertThat(home.restoredFile()).exists();
     assertThat(filesIn(home.folder())).isEqualTo(filesIn(folder.resolve("first")));
     assertThat(Files.getLastModifiedTime(home.folder().resolve(BLOB)).toInstant())
         .isBeforeOrEqualTo(NOW);

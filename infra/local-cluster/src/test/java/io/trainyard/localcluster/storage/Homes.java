@@ -54,7 +54,7 @@ public record Homes(Path folder) {
     try (Stream<Path> paths = Files.walk(root)) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
         String name = root.relativize(path).toString().replace('\\', '/');
-        if (!name.matches(".*\\.lock|token|auth-header|sharing-ended")) {
+        if (!name.matches(".*\\.lock|token|auth-header|sharing-ended|restored")) {
           files.put(name, Files.readString(path));
         }
       }
