@@ -50,6 +50,10 @@ class JoinIT {
         assertThat(shown.path("worker").asText()).as("starts at the data").isEqualTo("worker-1");
         assertThat(shown.at("/result/computers/1/computer").asText()).isEqualTo("laptop");
 
+        assertThat(shown.path("submittedBy").asText()).isEqualTo("room-laptop");
+        assertThat(joining.trainyard("token", "create", "mine").err()).contains("admin");
+        runsAScriptOfTheHost(joining, sharing, "laptop-worker-1");
+
         joining.unplug();
         awaitState(JOINED, "LOST", sharing);
         awaitEvent("laptop has been cut off since ", sharing);
@@ -74,19 +78,12 @@ class JoinIT {
     }
   }
 
-  private void joinsAsAMemberAndIsRemoved(Computer joining, Computer sharing, String runOfTheHost) {
+  private void joinsAsAMemberAndIsRemoved(Computer joining, Computer sharing, String runOfAnother) {
     String join =
         succeed(sharing, "invite", "alice", "--lend", "--json").json().get("join").asText();
     succeed(joining, (join.replace("trainyard ", "") + " --name desk --workers 1").split(" ", -1));
     awaitState("desk-worker-1", "UP", sharing);
-    assertThat(joining.trainyard("rm", runOfTheHost).err()).contains("belongs to host");
-
-    succeed(joining, "scripts", "allow", "host", "--yes");
-    ShellCommand.Result script =
-        sharing.trainyardIn(
-            folder, "run", "--queue", "--", "sh", "-c", "echo there; echo > result");
-    assertThat(script.out()).contains("there");
-    assertThat(script.err()).contains("runs on desk-worker-1", "succeeded", ": result");
+    assertThat(joining.trainyard("rm", runOfAnother).err()).contains("belongs to room-laptop");
 
     succeed(sharing, "people", "remove", "--computer", "desk");
 
@@ -99,11 +96,20 @@ class JoinIT {
     assertThat(people.at("/people/0/tokens")).isEmpty();
   }
 
+  private void runsAScriptOfTheHost(Computer joining, Computer sharing, String worker) {
+    succeed(joining, "scripts", "allow", "host", "--yes");
+    ShellCommand.Result script =
+        sharing.trainyardIn(
+            folder, "run", "--queue", "--", "sh", "-c", "echo there; echo > result");
+    assertThat(script.out()).contains("there");
+    assertThat(script.err()).contains("runs on " + worker, "succeeded", ": result");
+  }
+
   private static JsonNode train(Computer joining, Computer sharing) {
     JsonNode run =
         succeed(joining, "train", "mlp", "--dataset", "synthetic-digits", "--json").lastJson();
     assertThat(run.findValue("state").asText()).isEqualTo("SUCCEEDED");
-    return succeed(sharing, "show", "last", "--json").json();
+    return succeed(sharing, "show", run.findValue("runId").asText(), "--json").json();
   }
 
   /** Returns the command for the other computer. */

@@ -28,7 +28,9 @@ public record HostedGateway(GatewayClient client, int port, String fingerprint, 
         new GatewayClient("127.0.0.1", port, fingerprint), port, fingerprint, proof);
   }
 
-  /** Invites computers that lend their cores and get the rights of the host. */
+  /**
+   * Invites computers that lend their cores: one with the rights of the host, or a room of members.
+   */
   public Invitation invite(InvitationLimits limits) throws IOException {
     return new Invitation(
         address(), new JoinToken(client.invite(proof, null, limits), fingerprint));

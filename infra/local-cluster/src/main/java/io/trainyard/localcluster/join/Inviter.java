@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
 public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
-  /** Invites computers that lend their cores and get the rights of the host. */
+  /**
+   * Invites computers that lend their cores: one with the rights of the host, or a room of members.
+   */
   public Invitation invite(InvitationLimits limits) throws IOException {
     return open(true).invite(limits);
   }

@@ -2,7 +2,9 @@ package io.trainyard.localcluster.sharing;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.PersonToken;
+import io.trainyard.contract.team.Role;
 import io.trainyard.localcluster.sharing.ClusterMembers.Computer;
 import io.trainyard.localcluster.sharing.ClusterMembers.Invited;
 import io.trainyard.localcluster.sharing.GatewayClient.Invitee;
@@ -24,6 +26,9 @@ record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnecti
   /** The look-up can take seconds, which would add up when a whole room joins. */
   private static final String HOST = ComputerName.ofThisComputer(System.getenv());
 
+  /** Keeps a computer that is called like a person from getting their work. */
+  private static final String ROOM_PREFIX = "room-";
+
   /** Returns the secret of an invitation; without lending, that is a token of the person. */
   String invite(@Nullable Invitee invitee, InvitationLimits limits) throws IOException {
     if ((invitee == null || invitee.lends()) && master.config().services().isEmpty()) {
@@ -40,13 +45,14 @@ record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnecti
 
   /** One at a time, so that the name is still free when the master has created the token. */
   synchronized Membership join(String invitation, String wanted) throws IOException {
-    String person = members.invitedPerson(invitation);
     for (Computer failed : members.inTheWay(invitation)) {
       remove(failed.name());
     }
     String name = members.freeName(wanted, HOST);
+    String person =
+        members.isForRoom(invitation) ? addMemberFor(name) : members.invitedPerson(invitation);
     PersonToken token = person == null ? null : master.createToken(person, name);
-    String secret = members.join(invitation, name, token == null ? null : token.id());
+    String secret = members.join(invitation, name, person, token == null ? null : token.id());
     LOG.atInfo().addKeyValue("computer", name).log("a computer has joined");
     GatewayConfig config = master.config();
     return new Membership(
@@ -56,6 +62,18 @@ record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnecti
         config.servicePassword(),
         token == null ? config.accessToken() : Objects.requireNonNull(token.secret()),
         config.services());
+  }
+
+  /**
+   * Each computer of a room is a person of its own. One that joins again gets its work back,
+   * because it takes the first such person who has no token.
+   */
+  private String addMemberFor(String computer) throws IOException {
+    List<String> taken =
+        master.people().stream().filter(one -> !one.tokens().isEmpty()).map(Person::name).toList();
+    String person =
+        ComputerName.free(ROOM_PREFIX + computer, Person.MAX_NAME_LENGTH, taken::contains);
+    return master.set(person, new PersonRequest(Role.MEMBER, null)).name();
   }
 
   /** The token goes first, so that a failure leaves the computer in the list for another try. */

@@ -40,8 +40,9 @@ public final class ClusterMembers {
   record Content(List<Invited> invitations, List<Computer> computers) {}
 
   /**
-   * Without a person, its computers get the rights of the host. Releases up to 0.6.0 store and read
-   * no places, so {@code until} moves to the moment at which it is revoked or used up.
+   * Without a person, a single computer gets the rights of the host, and each of a room those of a
+   * member. Releases up to 0.6.0 store and read no places, so {@code until} moves to the moment at
+   * which it is revoked or used up.
    */
   record Invited(String secretHash, Instant until, @Nullable String person, Places places) {
     Invited {
@@ -110,7 +111,8 @@ public final class ClusterMembers {
    * @return the secret of the computer
    * @throws GatewayRefusal if there is no such invitation, or it has no free place
    */
-  synchronized String join(String invitation, String name, @Nullable String tokenId)
+  synchronized String join(
+      String invitation, String name, @Nullable String person, @Nullable String tokenId)
       throws IOException {
     Invited found = valid(invitation);
     if (holders(found).count() >= found.places().unused()) {
@@ -119,7 +121,7 @@ public final class ClusterMembers {
     String secret = Secrets.random();
     List<Computer> computers = new ArrayList<>(content.computers());
     String hash = Secrets.hash(secret);
-    computers.add(new Computer(name, hash, clock.instant(), found.person(), tokenId, found.id()));
+    computers.add(new Computer(name, hash, clock.instant(), person, tokenId, found.id()));
     save(new Content(content.invitations(), computers));
     return secret;
   }
@@ -192,11 +194,14 @@ public final class ClusterMembers {
   /** Adds a number if the sharing computer or another one has the wanted name. */
   synchronized String freeName(String wanted, String host) {
     List<String> taken = content.computers().stream().map(Computer::name).toList();
-    String name = wanted;
-    for (int number = 2; name.equals(host) || taken.contains(name); number++) {
-      name = ComputerName.numbered(wanted, number);
-    }
-    return name;
+    return ComputerName.free(
+        wanted, ComputerName.LONGEST, name -> name.equals(host) || taken.contains(name));
+  }
+
+  /** Returns whether the invitation is for several computers, and names no person. */
+  boolean isForRoom(String invitation) {
+    Invited found = valid(invitation);
+    return found.person() == null && found.places().total() > 1;
   }
 
   /** Returns null for one without a person; throws a {@link GatewayRefusal} if there is none. */

@@ -4,10 +4,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The name of a computer in a cluster: up to 40 small letters, digits and dashes. */
 public final class ComputerName {
-  private static final int LONGEST = 40;
+  static final int LONGEST = 40;
   private static final String UNKNOWN = "computer";
 
   private ComputerName() {}
@@ -34,9 +36,14 @@ public final class ComputerName {
     return name.isEmpty() ? UNKNOWN : name;
   }
 
-  static String numbered(String name, int number) {
-    String ending = "-" + number;
-    return name.substring(0, Math.min(name.length(), LONGEST - ending.length())) + ending;
+  /** Shortens a name that is too long, and adds a number to one that is taken. */
+  static String free(String wanted, int longest, Predicate<String> taken) {
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> number == 1 ? "" : "-" + number)
+        .map(end -> wanted.substring(0, Math.min(wanted.length(), longest - end.length())) + end)
+        .filter(taken.negate())
+        .findFirst()
+        .orElseThrow();
   }
 
   static boolean isValid(String name) {

@@ -65,7 +65,10 @@ public final class GatewayClient {
   /** A person whom an invitation adds or changes. */
   public record Invitee(String person, PersonRequest request, boolean lends) {}
 
-  /** Returns the secret of an invitation; without a person, it gives the rights of the host. */
+  /**
+   * Returns the secret of an invitation; without a person, it is for the host's own computer or a
+   * room.
+   */
   public String invite(String proof, @Nullable Invitee invitee, InvitationLimits limits)
       throws IOException {
     GatewayAnswer answer = send(GatewayRequest.invite(proof, invitee, limits));

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param protocol of the program that asks; null from releases up to 0.3.0
  * @param link the id of the {@link TunnelLink} that asks; null from other programs, and from
  *     releases up to 0.5.0
- * @param invitee for whom {@link Action#INVITE} is; null for a computer with the rights of the host
+ * @param invitee for whom {@link Action#INVITE} is; null for the host's own computer, and for a
+ *     room
  * @param knowsRoles null from releases up to 0.5.0, which cannot read the refusals of roles
  * @param limits of the invitation for {@link Action#INVITE}; null from releases up to 0.6.0
  */

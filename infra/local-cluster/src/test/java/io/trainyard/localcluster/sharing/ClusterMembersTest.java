@@ -41,7 +41,7 @@ class ClusterMembersTest {
     String invitation = cluster.invite(null, DEFAULT);
     Files.delete(folder.resolve("shared.json"));
 
-    assertThatThrownBy(() -> cluster.join(invitation, "laptop", null))
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop", null, null))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("no longer shared");
     assertThat(folder.resolve("shared.json")).doesNotExist();
@@ -51,10 +51,10 @@ class ClusterMembersTest {
   void anInvitationAdmitsOneComputer() throws IOException {
     String invitation = cluster.invite(null, DEFAULT);
 
-    String secret = cluster.join(invitation, "laptop", null);
+    String secret = cluster.join(invitation, "laptop", null, null);
 
     assertThat(cluster.computer(secret)).contains("laptop");
-    assertThatThrownBy(() -> cluster.join(invitation, "other", null))
+    assertThatThrownBy(() -> cluster.join(invitation, "other", null, null))
         .isInstanceOf(GatewayRefusal.class);
   }
 
@@ -63,7 +63,7 @@ class ClusterMembersTest {
     String invitation = cluster.invite(null, DEFAULT);
     clock.now = clock.now.plus(Duration.ofHours(24));
 
-    assertThatThrownBy(() -> cluster.join(invitation, "laptop", null))
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop", null, null))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageStartingWith("The invitation has expired");
   }
@@ -79,7 +79,7 @@ class ClusterMembersTest {
           cluster
               .computer(
                   cluster.join(
-                      cluster.invite(null, DEFAULT), cluster.freeName(wanted, "host"), null))
+                      cluster.invite(null, DEFAULT), cluster.freeName(wanted, "host"), null, null))
               .orElseThrow());
     }
 
@@ -90,13 +90,13 @@ class ClusterMembersTest {
 
   @Test
   void remembersComputersAndInvitationsButNoSecrets() throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
     String invitation = cluster.invite(null, DEFAULT);
 
     ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
 
     assertThat(again.computer(secret)).contains("laptop");
-    assertThat(again.computer(again.join(invitation, "second", null))).contains("second");
+    assertThat(again.computer(again.join(invitation, "second", null, null))).contains("second");
     assertThat(Files.readString(folder.resolve("shared.json"))).doesNotContain(secret, invitation);
   }
 
@@ -120,7 +120,7 @@ class ClusterMembersTest {
 
   @Test
   void forgetsAComputerThatLeaves() throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
 
     cluster.remove(List.of(), cluster.content().computers());
 
@@ -131,19 +131,19 @@ class ClusterMembersTest {
   @Test
   void countsThePlacesAcrossARestartAndAfterAComputerHasLeft() throws IOException {
     String invitation = cluster.invite(null, new InvitationLimits(3, 90));
-    var unused = cluster.join(invitation, "gone", null);
+    var unused = cluster.join(invitation, "gone", null, null);
     cluster.arrived("gone");
     cluster.arrived("gone");
     cluster.remove(List.of(), cluster.content().computers());
-    unused = cluster.join(invitation, "starting", null);
+    unused = cluster.join(invitation, "starting", null, null);
 
     ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
 
     Instant until = clock.now.plus(Duration.ofMinutes(90));
     assertThat(again.invitations())
         .containsExactly(new OpenInvitation(idOf(invitation), null, 3, 1, until));
-    unused = again.join(invitation, "last", null);
-    assertThatThrownBy(() -> again.join(invitation, "late", null))
+    unused = again.join(invitation, "last", null, null);
+    assertThatThrownBy(() -> again.join(invitation, "late", null, null))
         .hasMessageStartingWith("The invitation is full: all its 3 places are taken;");
   }
 
@@ -154,7 +154,7 @@ class ClusterMembersTest {
     String expired = cluster.invite(null, two);
     String revoked = cluster.invite(null, two);
     for (String name : List.of("one", "two")) {
-      var unused = cluster.join(full, name, null);
+      var unused = cluster.join(full, name, null, null);
       cluster.arrived(name);
     }
     cluster.revoke(idOf(revoked));
@@ -175,7 +175,7 @@ class ClusterMembersTest {
   @Test
   void aComputerThatHasJoinedOutlastsTheRevocationAndDoesNotUndoIt() throws IOException {
     String invitation = cluster.invite(null, new InvitationLimits(5, 60));
-    String secret = cluster.join(invitation, "laptop", null);
+    String secret = cluster.join(invitation, "laptop", null, null);
 
     cluster.revoke(idOf(invitation));
     cluster.arrived("laptop");
@@ -241,15 +241,15 @@ class ClusterMembersTest {
         .containsExactly(
             new OpenInvitation(idOf("abc"), "alice", 1, 1, Instant.parse("2030-01-01T00:00:00Z")));
 
-    var unused = recorded.join("abc", "laptop", "1");
+    var unused = recorded.join("abc", "laptop", "alice", "1");
 
-    assertThatThrownBy(() -> recorded.join("abc", "desk", "2"))
+    assertThatThrownBy(() -> recorded.join("abc", "desk", "alice", "2"))
         .hasMessageStartingWith("The token is wrong, used");
   }
 
   private Admissions admissions() {
     GatewayConfig config =
-        new GatewayConfig(0, "id", "", "", master.address(), Map.of(), "", "", "", null);
+        new GatewayConfig(0, "id", "", "token", master.address(), Map.of(), "", "", "", null);
     return new Admissions(new GatewayMaster(config), cluster, new ComputerConnections(() -> 0));
   }
 

@@ -3,6 +3,8 @@ package io.trainyard.localcluster.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonToken;
 import io.trainyard.localcluster.home.Secrets;
 import java.io.IOException;
 import java.net.Socket;
@@ -32,6 +34,7 @@ class GatewayRoomTest extends RunningGateway {
     }
 
     assertThat(joined).extracting(Membership::computer).hasSize(30).doesNotHaveDuplicates();
+    assertThat(joined).extracting(Membership::accessToken).doesNotHaveDuplicates();
     assertThat(client().invitations(proof)).isEmpty();
     client().remove(proof, joined.get(0).computer());
     assertThatThrownBy(() -> client().ping(joined.get(0).secret()))
@@ -51,6 +54,25 @@ class GatewayRoomTest extends RunningGateway {
       assertThat(echoes(socket)).isTrue();
     }
     return Optional.of(member);
+  }
+
+  @Test
+  void eachComputerOfARoomIsAPersonWhoseTokenIsRevokedAlone() throws IOException {
+    String invitation = client().invite(proof, null, new InvitationLimits(5, 60));
+    Membership first = admissions.join(invitation, "library-ground-floor-1");
+    Membership second = admissions.join(invitation, "library-ground-floor-2");
+    assertThat(first.accessToken()).startsWith(Person.TOKEN_PREFIX);
+    assertThat(client().computers(proof))
+        .extracting(JoinedComputer::person)
+        .containsExactly("room-library-ground-floo", "room-library-ground-fl-2");
+
+    client().remove(proof, first.computer());
+    assertThat(master.tokens.keySet())
+        .extracting(PersonToken::secret)
+        .containsExactly(second.accessToken());
+
+    admissions.join(invitation, first.computer());
+    assertThat(master.people).as("it has its work back").hasSize(2);
   }
 
   @Test
@@ -84,7 +106,7 @@ class GatewayRoomTest extends RunningGateway {
     for (int room = 0; room < 4; room++) {
       String invitation = cluster.invite(null, new InvitationLimits(50, 60));
       for (int place = 0; place < 50; place++) {
-        var unused = cluster.join(invitation, name + room + place, null);
+        var unused = cluster.join(invitation, name + room + place, null, null);
       }
     }
 

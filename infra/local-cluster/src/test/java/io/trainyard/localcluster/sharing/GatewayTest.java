@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class GatewayTest extends RunningGateway {
   @Test
   void aRequestIsRepeatedIfItsFirstConnectionIsReset() throws Exception {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
     try (ServerSocket front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var unused =
           threads.submit(
@@ -54,7 +54,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void offersTheServicesOfTheClusterOnly() throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
 
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + other.getLocalPort();
@@ -69,7 +69,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void admitsAComputerOfAReleaseThatStatesNoProtocol() throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
     Map<String, String> request =
         Map.of("action", "CONNECT", "secret", secret, "version", "0.1.0-SNAPSHOT", "name", "redis");
 
@@ -100,7 +100,7 @@ class GatewayTest extends RunningGateway {
   private @Nullable String connectAs(ProgramProtocol protocol) throws IOException {
     String secret =
         cluster.join(
-            cluster.invite(null, DEFAULT), "v" + protocol.version().replace('.', '-'), null);
+            cluster.invite(null, DEFAULT), "v" + protocol.version().replace('.', '-'), null, null);
     return ask(new GatewayRequest(
             GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null, null, null, null))
         .problem();
@@ -126,7 +126,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void closesTheConnectionsOfASilentComputer() throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
     try (Socket socket = client().connect(secret, "redis", "link")) {
       socket.getOutputStream().write("x".getBytes(UTF_8));
       assertThat(socket.getInputStream().read()).isEqualTo('x');
@@ -148,8 +148,8 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void closesTheConnectionsOfAComputersFormerLink() throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
-    String another = cluster.join(cluster.invite(null, DEFAULT), "desk", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
+    String another = cluster.join(cluster.invite(null, DEFAULT), "desk", null, null);
     try (Socket former = client().connect(secret, "redis", "former");
         Socket current = client().connect(secret, "redis", "current");
         Socket ofAnother = client().connect(another, "redis", "former")) {

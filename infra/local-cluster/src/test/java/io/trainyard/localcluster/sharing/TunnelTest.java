@@ -213,7 +213,7 @@ class TunnelTest extends RunningGateway {
   }
 
   private Tunnel tunnelTo(int port, String... hosts) throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
     Membership member = new Membership("laptop", secret, "id", "", "", Map.of());
     Path joined = folder.resolve("joined.json");
     new JoinedCluster(hosts[0], port, fingerprint, member, List.of(hosts)).write(joined);

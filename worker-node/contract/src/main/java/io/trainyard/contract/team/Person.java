@@ -38,7 +38,10 @@ public record Person(
 
   public static final long DEFAULT_MAX_BYTES = 10_000_000_000L;
 
-  private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,23}");
+  public static final int MAX_NAME_LENGTH = 24;
+
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0," + (MAX_NAME_LENGTH - 1) + "}");
 
   public Person {
     tokens = List.copyOf(tokens);
