@@ -59,6 +59,7 @@ public enum Route {
   RUN_PAUSE("POST", "/api/v1/runs/{run}/pause", OWNER, MASTER),
   RUN_RESUME("POST", "/api/v1/runs/{run}/resume", OWNER, MASTER),
   RUN_CANCEL("POST", "/api/v1/runs/{run}/cancel", OWNER, MASTER, recorded(Code.RUN_CANCELLED)),
+  RUN_STOP("POST", "/api/v1/runs/{run}/stop", OWNER, MASTER),
   RUN_STEER("POST", "/api/v1/runs/{run}/steer", OWNER, MASTER),
   RUN_PRIORITY("POST", "/api/v1/runs/{run}/priority", OWNER, MASTER),
   RUN_RETRY("POST", "/api/v1/runs/{run}/retry", MEMBER, MASTER, storing()),

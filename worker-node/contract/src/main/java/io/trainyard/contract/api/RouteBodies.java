@@ -146,6 +146,7 @@ public final class RouteBodies {
           RUN_PAUSE,
           RUN_RESUME,
           RUN_CANCEL,
+          RUN_STOP,
           RUN_STEER,
           RUN_PRIORITY,
           RUN_RETRY,
