@@ -95,6 +95,10 @@ class Run:
     def resume(self) -> None:
         self._rest.send("POST", f"{self._route}/resume")
 
+    def stop(self) -> None:
+        """End the training now and keep the model, which `wait()` then returns."""
+        self._rest.send("POST", f"{self._route}/stop")
+
     def cancel(self) -> None:
         self._rest.send("POST", f"{self._route}/cancel")
 

@@ -30,6 +30,7 @@ import io.trainyard.cli.train.CloneCommand;
 import io.trainyard.cli.train.ContinueCommand;
 import io.trainyard.cli.train.LayersCommand;
 import io.trainyard.cli.train.RetryCommand;
+import io.trainyard.cli.train.StopCommand;
 import io.trainyard.cli.train.TrainCommand;
 import io.trainyard.cli.transfer.ExportCommand;
 import io.trainyard.cli.transfer.ImportCommand;
@@ -65,6 +66,7 @@ public final class ClientCommands {
     commands.add("logs", () -> new LogsCommand(context));
     commands.add("pause", () -> new RunControlCommand(context, RunsClient::pause));
     commands.add("resume", () -> new RunControlCommand(context, RunsClient::resume));
+    commands.add("stop", () -> new StopCommand(context));
     commands.add("cancel", () -> new RunControlCommand(context, RunsClient::cancel));
     commands.add("retry", () -> new RetryCommand(context));
     commands.add("continue", () -> new ContinueCommand(context));

@@ -226,6 +226,7 @@ class ClientCommandsTest {
             "logs",
             "pause",
             "resume",
+            "stop",
             "cancel",
             "retry",
             "continue",

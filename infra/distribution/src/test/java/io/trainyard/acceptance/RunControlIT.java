@@ -100,6 +100,7 @@ class RunControlIT {
   void requestsToAWaitingRunTakeEffectAtOnce() {
     String run = submit(Map.of("name", "waiting-" + System.nanoTime()));
 
+    assertThat(cluster.trainyard("stop", run).err()).contains("no model to keep");
     assertThat(state(post(run, "pause", Map.of()))).isEqualTo("PAUSED");
     assertThat(post(run, "pause", Map.of()).statusCode()).isEqualTo(409);
     assertThat(cluster.trainyard("steer", run, "--learning-rate", "0.01").exitCode()).isZero();
@@ -109,7 +110,7 @@ class RunControlIT {
     assertThat(post(run, "resume", Map.of()).statusCode()).isEqualTo(409);
     assertThat(cluster.trainyard("cancel", run).exitCode()).isZero();
 
-    for (String request : List.of("pause", "resume", "cancel")) {
+    for (String request : List.of("pause", "resume", "stop", "cancel")) {
       HttpResponse<String> tooLate = post(run, request, Map.of());
       assertThat(tooLate.statusCode()).as(request).isEqualTo(409);
       assertThat(tooLate.body()).contains("CANCELLED");

@@ -40,6 +40,7 @@ record TrainyardCommand(Path home, Map<String, String> environment, List<String>
           "logs",
           "pause",
           "resume",
+          "stop",
           "cancel",
           "retry",
           "continue",

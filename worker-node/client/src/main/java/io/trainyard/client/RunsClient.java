@@ -115,6 +115,11 @@ public final class RunsClient {
     return view(Call.of(Route.RUN_CANCEL, runId));
   }
 
+  /** Ends a training early and keeps its model; ILLEGAL_TRANSITION if it has not trained yet. */
+  public RunView stop(String runId) {
+    return view(Call.of(Route.RUN_STOP, runId));
+  }
+
   /** Pauses a run and frees its slot; ILLEGAL_TRANSITION if it has ended or is paused. */
   public RunView pause(String runId) {
     return view(Call.of(Route.RUN_PAUSE, runId));

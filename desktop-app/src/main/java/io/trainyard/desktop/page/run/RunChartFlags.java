@@ -56,7 +56,11 @@ record RunChartFlags(Translations texts) {
     if (after != null) {
       String value = texts.formats().shortest(steering.value());
       String key =
-          steering.key() == SteerKey.LEARNING_RATE ? "run.flag.learningRate" : "run.flag.epochs";
+          switch (steering.key()) {
+            case LEARNING_RATE -> "run.flag.learningRate";
+            case EPOCHS -> "run.flag.epochs";
+            case STOP -> "run.flag.stop";
+          };
       String from = before(run, steering);
       long at = steering.requestedAt().toEpochMilli();
       flags.add(new ChartFlag(after, at, texts.get(key, from, value), ChartFlag.Kind.STEERING));

@@ -160,7 +160,12 @@ public final class RunPage extends Page {
     Node first = place(RunCommand.PAUSE, RunCommand.RESUME, RunCommand.RETRY);
     setBar(
         List.of(pill, owner),
-        List.of(first, place(RunCommand.STEER), place(RunCommand.CANCEL), more));
+        List.of(
+            first,
+            place(RunCommand.STEER),
+            place(RunCommand.STOP),
+            place(RunCommand.CANCEL),
+            more));
     showActions();
   }
 

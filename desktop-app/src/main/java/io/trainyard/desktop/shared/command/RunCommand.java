@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shared.command;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptView;
@@ -12,6 +13,7 @@ public enum RunCommand {
   OPEN,
   PAUSE,
   RESUME,
+  STOP,
   CANCEL,
   STEER,
   RETRY,
@@ -32,7 +34,7 @@ public enum RunCommand {
     return switch (this) {
       case OPEN, EXPORT -> Route.RUN;
       case RETRY, CONTINUE, CLONE -> Route.RUN_CLONE;
-      case PAUSE, RESUME, CANCEL, STEER, EDIT, ARCHIVE, UNARCHIVE, REMOVE -> Route.RUN_REMOVE;
+      case PAUSE, RESUME, STOP, CANCEL, STEER, EDIT, ARCHIVE, UNARCHIVE, REMOVE -> Route.RUN_REMOVE;
     };
   }
 
@@ -70,6 +72,7 @@ public enum RunCommand {
       case OPEN, CLONE, EDIT -> true;
       case PAUSE -> !ended && run.state() != RunState.PAUSED && run.state() != RunState.PAUSING;
       case RESUME -> run.state() == RunState.PAUSED || run.state() == RunState.PAUSING;
+      case STOP -> !ended && run.trial() == null && TrainingSentences.reachedIteration(run) > 0;
       case CANCEL, STEER -> !ended;
       case RETRY -> ended && run.state() != RunState.SUCCEEDED;
       case CONTINUE -> ended && (run.result() == null || !run.result().keptFrozenEncoder());

@@ -80,6 +80,13 @@ public final class RunCommandExecutor {
       case PAUSE -> callForEach(command, runs, RunsClient::pause);
       case RESUME -> callForEach(command, runs, RunsClient::resume);
       case RETRY -> callForEach(command, runs, (client, id) -> starter.retry(id));
+      case STOP ->
+          dialogs.confirm(
+              over,
+              texts.get("runs.confirm.stop", runs.size(), RunTexts.name(first)),
+              namingOwners(runs, "runs.confirm.stopText"),
+              texts.get(command.key()),
+              () -> callForEach(command, runs, RunsClient::stop));
       case CANCEL ->
           dialogs.confirm(
               over,

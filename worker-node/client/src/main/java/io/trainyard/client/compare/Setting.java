@@ -8,7 +8,6 @@ import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.script.ScriptView;
 import java.math.BigDecimal;
@@ -178,14 +177,17 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     String all =
         run.steering().stream()
             .filter(Steering::applied)
-            .map(
-                s ->
-                    (s.key() == SteerKey.LEARNING_RATE ? "learning rate " : "epochs ")
-                        + plain(s.value())
-                        + " after "
-                        + s.iteration())
+            .map(steering -> change(steering) + " after " + steering.iteration())
             .collect(Collectors.joining(", "));
     return all.isEmpty() ? NONE : all;
+  }
+
+  private static String change(Steering steering) {
+    return switch (steering.key()) {
+      case LEARNING_RATE -> "learning rate " + plain(steering.value());
+      case EPOCHS -> "epochs " + plain(steering.value());
+      case STOP -> "stopped";
+    };
   }
 
   private static String plain(double number) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A requested change of a hyperparameter while a run trains. For each key, the latest request in
  * the journal applies.
  *
- * @param value the new learning rate or the new total number of epochs
+ * @param value the new learning rate, the new total number of epochs, or the iteration of a stop
  * @param request journal offset of the request, which identifies it
  * @param iteration the iteration after which the change took effect; null if it has not been
  *     applied

@@ -87,11 +87,12 @@ public record SettingChange(String key, String before, String after) {
     }
     for (Steering steered : run.steering()) {
       HyperparameterDefinition<?> setting =
-          steered.key() == SteerKey.EPOCHS
-              ? HyperparameterCatalog.EPOCHS
-              : HyperparameterCatalog.LEARNING_RATE;
+          steered.key() == SteerKey.LEARNING_RATE
+              ? HyperparameterCatalog.LEARNING_RATE
+              : HyperparameterCatalog.EPOCHS;
       if (steered.applied()) {
-        values.put(setting.key(), text(steered.value()));
+        double value = steered.key() == SteerKey.STOP ? run.begunEpochs() : steered.value();
+        values.put(setting.key(), text(value));
       }
     }
     return values;

@@ -68,7 +68,9 @@ final class HyperparameterUpdates {
     }
     List<AppliedSteering> newlyApplied = new ArrayList<>();
     for (HyperparameterRequest request : due(requests, nextIteration)) {
-      if (keys.contains(request.key()) && isNew(request)) {
+      boolean early =
+          request.key() == SteerableHyperparameter.STOP && nextIteration <= request.value();
+      if (keys.contains(request.key()) && isNew(request) && !early) {
         double value =
             request.key() == SteerableHyperparameter.EPOCHS
                 ? Math.max(request.value(), minEpochs)

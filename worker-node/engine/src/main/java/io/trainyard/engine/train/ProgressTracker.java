@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgressTracker {
   /**
-   * Between epochs only the number of epochs can change, at the start of an epoch only the learning
-   * rate, and within an epoch both. So a request has the same effect when it is applied again
-   * before the same iteration.
+   * Between epochs only the end of the training can change, at the start of an epoch only the
+   * learning rate, and within an epoch both. So a request has the same effect when it is applied
+   * again before the same iteration.
    */
   private static final Set<SteerableHyperparameter> BETWEEN_EPOCHS =
-      EnumSet.of(SteerableHyperparameter.EPOCHS);
+      EnumSet.of(SteerableHyperparameter.EPOCHS, SteerableHyperparameter.STOP);
 
   private static final Set<SteerableHyperparameter> AT_EPOCH_START =
       EnumSet.of(SteerableHyperparameter.LEARNING_RATE);
@@ -135,12 +135,21 @@ public final class ProgressTracker {
 
   /** Returns the position at which the training is planned to end. */
   public long endPosition() {
+    if (isStopped()) {
+      // The out-of-fold predictions of folds exist only for whole epochs.
+      boolean finishesEpoch = hyperparameters().folds() > 1 && epoch.iterations() > 0;
+      return finishesEpoch ? (epochsDone + 1) * curve.iterationsPerEpoch() : position();
+    }
     return clock()
         .map(BudgetClock::end)
         .orElse(hyperparameters().epochs() * curve.iterationsPerEpoch());
   }
 
-  /** With a time budget, the last of them can be incomplete. */
+  private boolean isStopped() {
+    return updates.isSteered(SteerableHyperparameter.STOP);
+  }
+
+  /** With a time budget or a stop, the last of them can be incomplete. */
   private int plannedEpochs() {
     return (int) -Math.floorDiv(-endPosition(), curve.iterationsPerEpoch());
   }
@@ -151,7 +160,7 @@ public final class ProgressTracker {
 
   public long iterationsLeftInEpoch() {
     long left = curve.iterationsPerEpoch() - epoch.iterations();
-    return clock().map(time -> Math.min(left, time.end() - position())).orElse(left);
+    return isStopped() || clock().isPresent() ? Math.min(left, endPosition() - position()) : left;
   }
 
   /** Must be called before the batches of the round are added. */

@@ -18,6 +18,13 @@ public enum SteerableHyperparameter {
       // A fraction becomes 0, so that the constructor reports epochs as out of bounds.
       return from.withEpochs(value == Math.rint(value) ? (int) value : 0);
     }
+  },
+  /** Ends the training once it has done this many iterations; folds finish their epoch. */
+  STOP {
+    @Override
+    Hyperparameters withValue(Hyperparameters from, double value) {
+      return from;
+    }
   };
 
   /**

@@ -202,6 +202,9 @@ public final class TrainingLoop implements RunningTraining {
           return Optional.of(stopped());
         }
         applySteering();
+        if (tracker.iterationsLeftInEpoch() == 0) {
+          break;
+        }
         Optional<TrainingOutcome> outcome = trainRound();
         if (outcome.isPresent()) {
           return outcome;

@@ -84,6 +84,28 @@ class SteeringTest {
   }
 
   @Test
+  void aStopEndsWithinTheEpochWithAValidatedAndTestedModel() throws IOException {
+    listener.afterIteration(6, () -> want(SteerableHyperparameter.STOP, 5));
+
+    TrainingOutcome.Finished finished = train(5);
+
+    assertThat(finished.iteration()).isEqualTo(6);
+    assertThat(finished.test().items()).isEqualTo(100);
+    assertThat(listener.epochs).extracting(EpochReport::iteration).containsExactly(4L, 6L);
+    assertThat(listener.epochs).extracting(EpochReport::epochs).containsExactly(5, 2);
+  }
+
+  @Test
+  void anAttemptThatHasLostWorkTrainsUpToTheStopAgain() throws IOException {
+    want(SteerableHyperparameter.STOP, 8);
+
+    TrainingOutcome.Finished finished = train(5);
+
+    assertThat(finished.iteration()).isEqualTo(8);
+    assertThat(finished.epochs()).isEqualTo(2);
+  }
+
+  @Test
   void ignoresALearningRateRequestedAfterTheLastIteration() throws IOException {
     listener.onEpochDone = () -> want(SteerableHyperparameter.LEARNING_RATE, 0.01);
 

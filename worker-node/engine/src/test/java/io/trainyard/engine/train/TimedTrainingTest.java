@@ -150,6 +150,13 @@ class TimedTrainingTest {
   }
 
   @Test
+  void aStopEndsBeforeTheTimeIsUp() throws IOException {
+    steering = List.of(new HyperparameterRequest(SteerableHyperparameter.STOP, 7, 1));
+
+    assertThat(finish(job(new TrainingBudget(600, 0, 100))).iteration()).isEqualTo(7);
+  }
+
+  @Test
   void fixedWorkersEndOnTimeToo() throws IOException {
     TrainingJob job = job(new TrainingBudget(600, 0, 100));
 

@@ -1,6 +1,8 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
@@ -162,6 +164,20 @@ public record RunService(
   @Override
   public RunView cancel(String runId) {
     return append(new CancelRequested(runId));
+  }
+
+  @Override
+  public RunView stop(String runId) {
+    RunRegistry registry = journal.registry();
+    Run run = requireRun(registry, runId);
+    long reached = TrainingSentences.reachedIteration(view(run, registry, Detail.SUMMARY));
+    if (reached == 0 && !run.hasEnded() && !run.isScript()) {
+      throw RunErrors.of(
+          ErrorCode.ILLEGAL_TRANSITION,
+          "The run has not trained yet, so there is no model to keep. Wait, or cancel it.",
+          runId);
+    }
+    return append(new SteerRequested(runId, SteerKey.STOP, (double) reached));
   }
 
   @Override

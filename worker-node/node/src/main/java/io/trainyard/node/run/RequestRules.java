@@ -12,6 +12,7 @@ import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.SteerRequested;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.node.run.JournalReducer.Transition;
 import io.trainyard.node.run.RunPhase.Intent;
@@ -41,7 +42,8 @@ final class RequestRules {
   private static Optional<Transition> applyRequest(RunEventContext context, RunEvent event) {
     if (context.run().isScript()
         && (event instanceof PauseRequested || event instanceof SteerRequested)) {
-      return Optional.of(context.rejected("a script can be neither paused nor steered"));
+      return Optional.of(
+          context.rejected("a script can be cancelled, but not paused, stopped or steered"));
     }
     Supplier<Transition> rule;
     if (event instanceof CancelRequested request) {
@@ -122,7 +124,20 @@ final class RequestRules {
     Steering request =
         new Steering(
             event.key(), event.value(), context.entry().offset(), context.appendedAt(), null);
-    return context.counted(context.run().with(context.run().steering().with(request)));
+    Run steered = context.run().with(context.run().steering().with(request));
+    return event.key() == SteerKey.STOP ? stop(context, steered) : context.counted(steered);
+  }
+
+  /** Only a worker can make the model, so a paused run is resumed. */
+  private static Transition stop(RunEventContext context, Run steered) {
+    if (steered.submission().trial() != null) {
+      return context.rejected("it is a trial, and its search decides how long it trains");
+    } else if (steered.phase() instanceof RunPhase.Owned owned && owned.intent() == Intent.CANCEL) {
+      return context.rejected("it is being cancelled");
+    }
+    return steered.state() == RunState.PAUSED || steered.state() == RunState.PAUSING
+        ? resume(new RunEventContext(context.registry(), steered, context.entry()), null)
+        : context.counted(steered);
   }
 
   private static Run closeOpenAttempt(RunEventContext context, Attempt.Outcome how) {

@@ -58,6 +58,9 @@ public interface Runs {
   /** Requests to cancel the run; 409 if it has ended. */
   RunView cancel(String runId);
 
+  /** Ends the training early, so that the run succeeds with the model that it has. */
+  RunView stop(String runId);
+
   /** Requests to pause the run, which frees its slot; 409 if it has ended or is paused. */
   RunView pause(String runId);
 

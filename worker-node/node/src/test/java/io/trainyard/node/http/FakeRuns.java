@@ -93,6 +93,11 @@ record FakeRuns(FakeBackend backend) implements Runs {
   }
 
   @Override
+  public RunView stop(String runId) {
+    return backend.answer("stop " + runId, Route.RUN_STOP, RunView.class);
+  }
+
+  @Override
   public RunView pause(String runId) {
     return backend.answer("pause " + runId, Route.RUN_PAUSE, RunView.class);
   }

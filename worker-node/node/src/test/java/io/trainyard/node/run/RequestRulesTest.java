@@ -264,6 +264,27 @@ class RequestRulesTest {
   }
 
   @Test
+  void aStopResumesAPausedRunSoThatAWorkerMakesItsModel() {
+    scenario.running("a", one).then(new PauseRequested("a"));
+    scenario.then(new HandedOver("a", 1, one, EndReasons.PAUSE, 7));
+
+    scenario.then(new SteerRequested("a", SteerKey.STOP, 7));
+
+    assertThat(scenario.run("a").state()).isEqualTo(RunState.QUEUED);
+    assertThat(scenario.run("a").steering().pending(SteerKey.STOP)).isPresent();
+  }
+
+  @Test
+  void aStopIsRefusedForAScriptAndAfterACancel() {
+    scenario.tracked("script").running("a", one).then(new CancelRequested("a"));
+
+    for (String run : List.of("script", "a")) {
+      scenario.then(new SteerRequested(run, SteerKey.STOP, 7));
+      assertThat(scenario.decision()).as(run).isInstanceOf(EventDecision.Rejected.class);
+    }
+  }
+
+  @Test
   void steeringIsAllowedUntilTheEndAndAppliedOnceByTheOwner() {
     scenario.submitted("a").then(new SteerRequested("a", SteerKey.EPOCHS, 9));
     long first = scenario.registry().offset();

@@ -17,7 +17,7 @@ public record SteeringSentences(Sentences sentences, RunView run) {
         "fact.steered." + steering.key(),
         switch (steering.key()) {
           case LEARNING_RATE -> sentences.numbers().shortest(steering.value());
-          case EPOCHS -> Math.round(steering.value());
+          case EPOCHS, STOP -> Math.round(steering.value());
         });
   }
 

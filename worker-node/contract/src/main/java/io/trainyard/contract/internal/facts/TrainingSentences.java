@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public record TrainingSentences(Sentences sentences, RunView run) {
   /** Returns the number of epochs after steering, or of those that have begun if that is more. */
   public static int plannedEpochs(RunView run) {
+    if (run.steering().stream().anyMatch(one -> one.key() == SteerKey.STOP && one.applied())) {
+      return run.begunEpochs();
+    }
     int requested =
         run.steering().stream()
             .filter(steering -> steering.key() == SteerKey.EPOCHS && steering.applied())
@@ -40,6 +43,13 @@ public record TrainingSentences(Sentences sentences, RunView run) {
     return run.result() != null
         ? 0
         : progress == null ? run.hyperparameters().epochs() : progress.epochs();
+  }
+
+  /** Returns how far a run that has not ended is known to have trained. */
+  public static long reachedIteration(RunView run) {
+    return Math.max(
+        run.checkpoint() == null ? 0 : run.checkpoint().iteration(),
+        run.progress() == null ? 0 : run.progress().iteration());
   }
 
   public static boolean stoppedEarly(RunView run) {

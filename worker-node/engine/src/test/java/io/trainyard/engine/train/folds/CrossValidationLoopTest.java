@@ -227,6 +227,18 @@ class CrossValidationLoopTest implements TrainingListener {
   }
 
   @Test
+  void stoppedFoldsFinishTheirEpoch() throws IOException {
+    segment = 2;
+    steering = () -> List.of(new HyperparameterRequest(SteerableHyperparameter.STOP, 8, 7));
+
+    TrainingOutcome.Finished finished = finish(job(Map.of()));
+
+    assertThat(steered).extracting(AppliedSteering::iteration).containsExactly(9L);
+    assertThat(finished.iteration()).isEqualTo(12);
+    assertThat(finished.epochs()).isEqualTo(2);
+  }
+
+  @Test
   void aContinuedTrainingGoesOnWithEachFold() throws IOException {
     TrainingOutcome.Finished longer = finish(job(Map.of()));
     NetworkState afterTwoEpochs = copies.get(1).network();

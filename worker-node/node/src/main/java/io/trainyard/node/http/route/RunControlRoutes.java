@@ -23,6 +23,7 @@ public record RunControlRoutes(Runs runs) {
         .onExecutor(Route.RUN_PAUSE, executor, request -> accepted(runs.pause(run(request))))
         .onExecutor(Route.RUN_RESUME, executor, request -> accepted(runs.resume(run(request))))
         .onExecutor(Route.RUN_CANCEL, executor, request -> accepted(runs.cancel(run(request))))
+        .onExecutor(Route.RUN_STOP, executor, request -> accepted(runs.stop(run(request))))
         .onExecutor(Route.RUN_STEER, executor, this::steer)
         .onExecutor(Route.RUN_PRIORITY, executor, this::prioritize)
         .onExecutor(Route.RUN_ANNOTATE, executor, this::annotate)

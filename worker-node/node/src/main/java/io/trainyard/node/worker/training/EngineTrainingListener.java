@@ -6,7 +6,6 @@ import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.IterationReport;
 import io.trainyard.engine.train.RunningTraining;
-import io.trainyard.engine.train.SteerableHyperparameter;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.node.worker.TrainingSessionListener;
@@ -43,15 +42,13 @@ record EngineTrainingListener(
   @Override
   public void steeringApplied(AppliedSteering steering) {
     findings.steeringApplied(steering);
+    String from = " from iteration " + steering.iteration() + " on";
     reporter.info(
-        String.format(
-            Locale.ROOT,
-            "%s is %s from iteration %d on",
-            steering.key().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-            steering.key() == SteerableHyperparameter.EPOCHS
-                ? Long.toString((long) steering.value())
-                : Double.toString(steering.value()),
-            steering.iteration()));
+        switch (steering.key()) {
+          case LEARNING_RATE -> "learning rate is " + steering.value() + from;
+          case EPOCHS -> "epochs is " + (long) steering.value() + from;
+          case STOP -> "stops as requested, and keeps the model";
+        });
     listener.steeringApplied(steering.request().requestOffset(), steering.iteration() - 1);
   }
 

@@ -2,7 +2,6 @@ package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.engine.train.HyperparameterRequest;
 import io.trainyard.engine.train.SteerableHyperparameter;
@@ -90,10 +89,7 @@ final class TrainingControl {
   }
 
   static HyperparameterRequest request(Steering steering) {
-    SteerableHyperparameter key =
-        steering.key() == SteerKey.EPOCHS
-            ? SteerableHyperparameter.EPOCHS
-            : SteerableHyperparameter.LEARNING_RATE;
+    SteerableHyperparameter key = SteerableHyperparameter.valueOf(steering.key().name());
     return new HyperparameterRequest(key, steering.value(), steering.request());
   }
 

@@ -94,7 +94,19 @@ routes:
 
   RUN_CANCEL:
     summary: Cancel a run
-    description: Requests the cancellation of the run. Its worker stops within a few seconds.
+    description: >-
+      Requests the cancellation of the run. Its worker stops within a few seconds, and saves a
+      checkpoint from which a new run can continue.
+    response:
+      status: 202
+    errors: [RUN_NOT_FOUND, KAFKA_UNAVAILABLE, OUTCOME_UNKNOWN, ILLEGAL_TRANSITION]
+
+  RUN_STOP:
+    summary: Stop a run and keep its model
+    description: >-
+      Ends the training after the current iteration, or with folds after the current epoch. The run
+      then tests its model and succeeds. A paused run is resumed for this. `steering` lists the
+      request with the key STOP. Scripts, trials and runs that have not trained yet are refused.
     response:
       status: 202
     errors: [RUN_NOT_FOUND, KAFKA_UNAVAILABLE, OUTCOME_UNKNOWN, ILLEGAL_TRANSITION]
