@@ -18,6 +18,7 @@ import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
+import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.script.ScriptFile;
@@ -132,6 +133,9 @@ public record Exporter(
   }
 
   private int formatOf(Run run) {
+    if (run.steering().latest(SteerKey.STOP).isPresent()) {
+      return 9;
+    }
     if (run.isScript()) {
       return 8;
     }
