@@ -179,7 +179,12 @@ public final class RunPage extends Page {
   private MenuItem[] moreItems() {
     boolean known = shown().stream().allMatch(RunView::hasKnownKind);
     Stream<MenuItem> ofRun =
-        Stream.of(RunCommand.CONTINUE, RunCommand.CLONE, RunCommand.EDIT, RunCommand.EXPORT)
+        Stream.of(
+                RunCommand.STOP,
+                RunCommand.CONTINUE,
+                RunCommand.CLONE,
+                RunCommand.EDIT,
+                RunCommand.EXPORT)
             .filter(this::offers)
             .map(command -> item(command.key(), () -> execute(command)));
     Stream<MenuItem> ofPage =

@@ -85,7 +85,7 @@ public final class RunCommandExecutor {
               over,
               texts.get("runs.confirm.stop", runs.size(), RunTexts.name(first)),
               namingOwners(runs, "runs.confirm.stopText"),
-              texts.get(command.key()),
+              texts.get("run.action.stop"),
               () -> callForEach(command, runs, RunsClient::stop));
       case CANCEL ->
           dialogs.confirm(

@@ -182,6 +182,15 @@ public final class ProgressTracker {
     return epochsDone < plannedEpochs() && !earlyStopping.isPatienceUsedUp(epochsDone);
   }
 
+  /** Applies a requested stop if no epoch has begun, and returns whether the training is over. */
+  public boolean stopsBetweenEpochs() {
+    if (epoch.iterations() > 0) {
+      return false;
+    }
+    var unused = applySteering(EnumSet.of(SteerableHyperparameter.STOP));
+    return isStopped();
+  }
+
   /** Applies the steering that is due before the next iteration, and returns it. */
   public List<AppliedSteering> applySteering() {
     return applySteering(epoch.iterations() == 0 ? AT_EPOCH_START : WITHIN_EPOCH);

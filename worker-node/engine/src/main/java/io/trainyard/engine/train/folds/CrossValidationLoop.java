@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -144,12 +145,17 @@ public final class CrossValidationLoop implements RunningTraining {
     FoldJob.Segment segment = segmentFrom(tracker.position(), tracker.iterationsUntilSteering());
     stopwatch.reset();
     stopwatch.start();
+    // A segment can have hundreds of epochs, so a user's stop drops it.
+    BooleanSupplier abandoned = () -> isStopped() || tracker.stopsBetweenEpochs();
     Optional<List<FoldResult>> results =
-        queue.finish(folds, segment, likelyAfter(segment), this::isStopped);
+        queue.finish(folds, segment, likelyAfter(segment), abandoned);
     stopwatch.stop();
-    return results.isEmpty()
-        ? Optional.of(new TrainingOutcome.Stopped(this))
-        : accept(segment, results.get());
+    if (results.isPresent()) {
+      return accept(segment, results.get());
+    }
+    return tracker.stopsBetweenEpochs()
+        ? Optional.empty()
+        : Optional.of(new TrainingOutcome.Stopped(this));
   }
 
   private boolean isStopped() {

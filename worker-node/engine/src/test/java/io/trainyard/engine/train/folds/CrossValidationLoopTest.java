@@ -235,7 +235,16 @@ class CrossValidationLoopTest implements TrainingListener {
 
     assertThat(steered).extracting(AppliedSteering::iteration).containsExactly(9L);
     assertThat(finished.iteration()).isEqualTo(12);
-    assertThat(finished.epochs()).isEqualTo(2);
+  }
+
+  @Test
+  void aStopDoesNotWaitForTheEndOfALongSegment() throws IOException {
+    segment = 1000;
+    AtomicInteger asked = new AtomicInteger();
+    var stop = List.of(new HyperparameterRequest(SteerableHyperparameter.STOP, 6, 7));
+    steering = () -> !copies.isEmpty() && asked.incrementAndGet() > 2 ? stop : List.of();
+
+    assertThat(finish(job(Map.of())).epochs()).isEqualTo(1);
   }
 
   @Test

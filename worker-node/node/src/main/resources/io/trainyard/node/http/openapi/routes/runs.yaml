@@ -104,7 +104,7 @@ routes:
   RUN_STOP:
     summary: Stop a run and keep its model
     description: >-
-      Ends the training after the current iteration, or with folds after the current epoch. The run
+      Ends the training after the current iteration, or with folds at a whole epoch. The run
       then tests its model and succeeds. A paused run is resumed for this. `steering` lists the
       request with the key STOP. Scripts, trials and runs that have not trained yet are refused.
     response:
