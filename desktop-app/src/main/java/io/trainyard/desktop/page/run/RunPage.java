@@ -160,7 +160,12 @@ public final class RunPage extends Page {
     Node first = place(RunCommand.PAUSE, RunCommand.RESUME, RunCommand.RETRY);
     setBar(
         List.of(pill, owner),
-        List.of(first, place(RunCommand.STEER), place(RunCommand.CANCEL), more));
+        List.of(
+            first,
+            place(RunCommand.STEER),
+            place(RunCommand.STOP),
+            place(RunCommand.CANCEL),
+            more));
     showActions();
   }
 
@@ -174,7 +179,12 @@ public final class RunPage extends Page {
   private MenuItem[] moreItems() {
     boolean known = shown().stream().allMatch(RunView::hasKnownKind);
     Stream<MenuItem> ofRun =
-        Stream.of(RunCommand.CONTINUE, RunCommand.CLONE, RunCommand.EDIT, RunCommand.EXPORT)
+        Stream.of(
+                RunCommand.STOP,
+                RunCommand.CONTINUE,
+                RunCommand.CLONE,
+                RunCommand.EDIT,
+                RunCommand.EXPORT)
             .filter(this::offers)
             .map(command -> item(command.key(), () -> execute(command)));
     Stream<MenuItem> ofPage =

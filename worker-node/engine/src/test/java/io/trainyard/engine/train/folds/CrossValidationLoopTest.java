@@ -227,6 +227,27 @@ class CrossValidationLoopTest implements TrainingListener {
   }
 
   @Test
+  void stoppedFoldsFinishTheirEpoch() throws IOException {
+    segment = 2;
+    steering = () -> List.of(new HyperparameterRequest(SteerableHyperparameter.STOP, 8, 7));
+
+    TrainingOutcome.Finished finished = finish(job(Map.of()));
+
+    assertThat(steered).extracting(AppliedSteering::iteration).containsExactly(9L);
+    assertThat(finished.iteration()).isEqualTo(12);
+  }
+
+  @Test
+  void aStopDoesNotWaitForTheEndOfALongSegment() throws IOException {
+    segment = 1000;
+    AtomicInteger asked = new AtomicInteger();
+    var stop = List.of(new HyperparameterRequest(SteerableHyperparameter.STOP, 6, 7));
+    steering = () -> !copies.isEmpty() && asked.incrementAndGet() > 2 ? stop : List.of();
+
+    assertThat(finish(job(Map.of())).epochs()).isEqualTo(1);
+  }
+
+  @Test
   void aContinuedTrainingGoesOnWithEachFold() throws IOException {
     TrainingOutcome.Finished longer = finish(job(Map.of()));
     NetworkState afterTwoEpochs = copies.get(1).network();
