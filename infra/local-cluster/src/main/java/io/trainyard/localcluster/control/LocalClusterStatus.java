@@ -10,6 +10,7 @@ import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,9 @@ public record LocalClusterStatus(
     List<String> excerpt,
     @Nullable Integer threads,
     @Nullable Start start) {
+  private static final Set<ServiceKind> NEEDED =
+      Set.of(ServiceKind.MASTER, ServiceKind.KAFKA, ServiceKind.CASSANDRA);
+
   public LocalClusterStatus {
     services = List.copyOf(services);
     memory = Map.copyOf(memory);
@@ -59,6 +63,29 @@ public record LocalClusterStatus(
   @JsonIgnore
   public boolean isEmbedded() {
     return topology.equals(Topology.embedded().name());
+  }
+
+  /**
+   * Returns a service without which no request succeeds, while it is on its way back. The phase
+   * stays READY during a restart. Work can wait for a worker, and a store can have other nodes.
+   */
+  Optional<ServiceStatus> awaited() {
+    return services.stream()
+        .filter(service -> NEEDED.contains(service.kind()))
+        .filter(
+            service ->
+                services.stream()
+                    .filter(other -> other.kind() == service.kind())
+                    .allMatch(LocalClusterStatus::isAway))
+        .findFirst();
+  }
+
+  private static boolean isAway(ServiceStatus service) {
+    return switch (service.state()) {
+      case WAITING, STARTING, RESTARTING -> true;
+      case SILENT -> service.kind() == ServiceKind.MASTER;
+      case UP, STOPPING, DOWN -> false;
+    };
   }
 
   public Optional<MoveProgress> move() {

@@ -12,6 +12,7 @@ import io.trainyard.localcluster.running.OnDemandWorker;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +83,7 @@ public final class LocalStart {
       if (wanted.expectsWork() && now.get().isEmbedded()) {
         OnDemandWorker.announceWork(wanted.home());
       }
-      return now.get();
+      return now.get().awaited().isEmpty() ? now.get() : follow();
     }
     inTurn(() -> launchIfNeeded(defaults));
     return follow();
@@ -151,6 +152,7 @@ public final class LocalStart {
 
   private LocalClusterStatus follow() throws IOException, InterruptedException {
     StatusWatch watch = supervisor.watch();
+    RestartWait restart = new RestartWait(Clock.systemUTC());
     while (true) {
       Optional<LocalClusterStatus> next = watch.next(STATUS_INTERVAL);
       LocalClusterStatus now = next.isPresent() ? next.get() : successor();
@@ -163,7 +165,10 @@ public final class LocalStart {
       }
       listener.status(now);
       if (now.phase() == LocalClusterPhase.READY) {
-        return now;
+        if (now.awaited().isEmpty()) {
+          return now;
+        }
+        now.awaited().ifPresent(restart::check);
       }
       if (now.phase() == LocalClusterPhase.FAILED) {
         new LocalClusterShutdown(supervisor).requestShutdown();

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param numberLabel set if the label is a number, which counts as one class with the name of its
  *     column
  * @param tagLabel set if the label is tags
+ * @param labelUnit the unit or currency of a label that is a number; null if its cells had none,
+ *     and in older preparations
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TablePreparation(
@@ -32,7 +34,8 @@ public record TablePreparation(
     @Nullable String delimiter,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TextColumn> texts,
     @Nullable NumberLabel numberLabel,
-    @Nullable TagLabel tagLabel)
+    @Nullable TagLabel tagLabel,
+    @Nullable String labelUnit)
     implements Preparation {
   public TablePreparation {
     inputs = List.copyOf(inputs);
@@ -58,6 +61,7 @@ public record TablePreparation(
         delimiter,
         texts == null ? List.of() : texts,
         numberLabel,
+        null,
         null);
   }
 

@@ -2,8 +2,11 @@ package io.trainyard.contract.forecast;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.NumericColumnFormat;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     without any is 0. Otherwise they are averaged, and such a step is a gap
  * @param inputs the numbers that the other columns give
  * @param reading decides instead of {@code sums}; null in what 0.3.0 has stored
+ * @param units of the label and the inputs whose cells had one, by the name of the column
  */
 public record ForecastSource(
     String timeColumn,
@@ -26,7 +30,8 @@ public record ForecastSource(
     String label,
     boolean sums,
     List<Input> inputs,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SeriesReading reading) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SeriesReading reading,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> units) {
 
   public ForecastSource {
     Objects.requireNonNull(timeColumn);
@@ -35,6 +40,8 @@ public record ForecastSource(
     timeParts = List.copyOf(timeParts);
     idColumns = List.copyOf(idColumns);
     inputs = List.copyOf(inputs);
+    // Older JSON lacks them. Their order is part of the id of a dataset.
+    units = units == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(units));
   }
 
   /** Creates a source that is read as 0.3.0 did. */
@@ -46,7 +53,7 @@ public record ForecastSource(
       String label,
       boolean sums,
       List<Input> inputs) {
-    this(timeColumn, timeParts, timeFormat, idColumns, label, sums, inputs, null);
+    this(timeColumn, timeParts, timeFormat, idColumns, label, sums, inputs, null, Map.of());
   }
 
   /** See {@link ReadingOptions#holidays}; null for none. */

@@ -11,6 +11,7 @@ import io.trainyard.data.archive.SplitName;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.cell.WordIndex;
 import java.io.CharConversionException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -157,7 +158,8 @@ final class Annotations {
   /** Throws INVALID_DATASET if there are too many boxes or classes. */
   void add(Annotation annotation, DrawnBox box) {
     checkCount(++boxes);
-    String name = box.name().strip();
+    String written = box.name().strip();
+    String name = ClassNumbering.isValidName(written) ? written : WordIndex.visible(written);
     if (!ClassNumbering.isValidName(name)) {
       notes.add(ImportNote.BOXES_WITHOUT_CLASS, annotation.file.whole());
       name = UNNAMED;

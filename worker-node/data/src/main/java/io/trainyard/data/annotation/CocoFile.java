@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.annotation.DrawnBox.Kind;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.staging.ClassNumbering;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
 
@@ -34,6 +36,8 @@ final class CocoFile {
   /** By the id of their image, and with the id of their category as their name. */
   private final Map<String, List<Entry>> boxes = new LinkedHashMap<>();
 
+  private final UniqueIds imageIds = new UniqueIds("images");
+  private final UniqueIds categoryIds = new UniqueIds("categories");
   private int entries;
   private boolean hasBoxes;
   private boolean onlyCrowds = true;
@@ -79,6 +83,7 @@ final class CocoFile {
     }
     // Files with captions, and those of a competition's test, list pictures without their objects.
     if (hasBoxes && !images.isEmpty()) {
+      checkIds(file, all);
       all.declared.addAll(categories.values().stream().limit(ClassNumbering.MAX_CLASSES).toList());
       Set<Annotation> filled = new HashSet<>();
       for (Image image : images) {
@@ -91,6 +96,15 @@ final class CocoFile {
     }
   }
 
+  private void checkIds(ArchivePath file, Annotations all) throws MalformedAnnotationException {
+    images.forEach(image -> imageIds.add(image.id, image.file));
+    Optional<String> why = imageIds.fault().or(categoryIds::fault);
+    if (why.isPresent()) {
+      all.suspect(BoxRefusal.FAULTY.of(file.toString(), why.get()));
+      throw new MalformedAnnotationException(0, why.get(), null);
+    }
+  }
+
   private void add(String list, JsonFields entry) {
     switch (list) {
       case "images" ->
@@ -100,7 +114,10 @@ final class CocoFile {
                   entry.text("file_name"),
                   entry.number("width"),
                   entry.number("height")));
-      case "categories" -> categories.put(id(entry, "id"), entry.text("name").strip());
+      case "categories" -> {
+        categories.put(id(entry, "id"), entry.text("name").strip());
+        categoryIds.add(id(entry, "id"), entry.text("name").strip());
+      }
       case "annotations" -> {
         Shape shape = shapeOf(entry);
         if (shape == Shape.NONE && entry.has("caption")) {

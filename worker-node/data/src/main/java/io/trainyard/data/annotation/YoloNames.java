@@ -5,6 +5,7 @@ import io.trainyard.data.archive.ArchivePath;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -78,7 +79,7 @@ record YoloNames(Map<Integer, String> names, boolean keypoints) {
   }
 
   /** Nodes construct no objects and copy no aliases, and they keep names such as "no" and "007". */
-  private static Map<Integer, String> namesIn(String yaml) {
+  private static Map<Integer, String> namesIn(String yaml) throws MalformedAnnotationException {
     LoaderOptions limits = new LoaderOptions();
     limits.setCodePointLimit(MAX_YAML_LENGTH);
     Node list =
@@ -93,8 +94,14 @@ record YoloNames(Map<Integer, String> names, boolean keypoints) {
           .limit(MAX_LINES)
           .forEach(name -> names.put(names.size(), text(name)));
     }
+    UniqueIds numbers = new UniqueIds("names");
     for (NodeTuple entry : entries(list).limit(MAX_LINES).toList()) {
       names.put(NumberUtils.toInt(text(entry.getKeyNode()), -1), text(entry.getValueNode()));
+      numbers.add(text(entry.getKeyNode()), text(entry.getValueNode()));
+    }
+    Optional<String> why = numbers.fault();
+    if (why.isPresent()) {
+      throw new MalformedAnnotationException(0, why.get(), null);
     }
     return names;
   }

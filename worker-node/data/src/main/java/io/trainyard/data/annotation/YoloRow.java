@@ -6,10 +6,11 @@ import io.trainyard.data.detection.Shares;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A line of a YOLO file: the number of a class, and a box or the points of a polygon. */
 final class YoloRow {
-  private static final Pattern BLANKS = Pattern.compile("\\s+");
+  private static final Pattern BLANKS = Pattern.compile("[,;]?[\\s\\h]+|;");
   private static final int BOX = 4;
 
   /** The boxes of a cropped set reach over the edge, and the points of a pose have a 2. */
@@ -23,9 +24,16 @@ final class YoloRow {
   YoloRow(long line, String text) {
     this.line = line;
     this.text = text;
-    double[] numbers = BLANKS.splitAsStream(text).mapToDouble(DrawnBox::number).toArray();
-    this.first = numbers[0];
-    this.rest = Arrays.copyOfRange(numbers, 1, numbers.length);
+    double[] numbers = words().mapToDouble(DrawnBox::number).toArray();
+    this.first = numbers.length == 0 ? Double.NaN : numbers[0];
+    this.rest = Arrays.stream(numbers).skip(1).toArray();
+  }
+
+  /** A comma is a decimal mark, unless a blank follows it or its word also has a point. */
+  private Stream<String> words() {
+    return BLANKS
+        .splitAsStream(text)
+        .flatMap(word -> word.contains(".") ? Stream.of(word.split(",")) : Stream.of(word));
   }
 
   boolean isObject() {
@@ -86,7 +94,7 @@ final class YoloRow {
     for (int at = 0; at < BOX; at++) {
       if (rest[at] > MAX_FRACTION
           && Arrays.stream(rest).filter(n -> n > MAX_FRACTION).count() >= BOX) {
-        String word = BLANKS.split(text, BOX + 2)[at + 1];
+        String word = words().toList().get(at + 1);
         return Optional.of(ImportNote.FAULT_YOLO_PIXELS.sentence(Words.printable(word)));
       }
     }

@@ -225,7 +225,7 @@ final class LabelTable {
     ToDoubleFunction<String> parser =
         table.rows().numberColumns().contains(name) || table == first
             ? table.rows().numberLabel(name, LabelKind.NUMBER).orElseThrow()::parse
-            : table.rows().numbers(at);
+            : table.rows().numbers(at, /* unit= */ null);
     return row -> {
       double number = parser == null ? Double.NaN : parser.applyAsDouble(row.get(at).strip());
       return Math.abs(number) <= NumberLabel.MAX_VALUE ? Double.toString(number) : "";

@@ -15,6 +15,7 @@ import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.TableHead;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.column.ZeroWarnings;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -54,7 +56,7 @@ public final class ForecastReader {
   }
 
   private ParsedDataset read() throws IOException {
-    Observations rows = Observations.read(columns.head().table(), layout());
+    Observations rows = Observations.read(columns.head().table(), layout(), List.of());
     if (rows.rows() == 0) {
       throw DatasetErrors.invalidOption("timeColumn", ReasonCode.FORECAST_NEEDS_TIMES);
     }
@@ -121,12 +123,12 @@ public final class ForecastReader {
   }
 
   private List<DataWarning> aboutDashes() {
-    return ZeroWarnings.ofDashes(
-        Stream.concat(
-                Stream.ofNullable(columns.label()),
-                inputs.stream().map(InputColumns.Candidate::column))
-            .toList(),
-        options);
+    return ZeroWarnings.ofDashes(usedColumns().toList(), options);
+  }
+
+  private Stream<TableColumn> usedColumns() {
+    return Stream.concat(
+        Stream.ofNullable(columns.label()), inputs.stream().map(InputColumns.Candidate::column));
   }
 
   /**
@@ -166,13 +168,17 @@ public final class ForecastReader {
     return new Observations.Layout(
         ForecastColumns.times(columns.time(), columns.timeFormat()),
         columns.ids().stream().map(TableColumn::index).toList(),
-        columns.label() == null ? Observations.Cell.ONE : labelCell(columns.label()),
-        inputs.stream().map(input -> InputColumns.cell(input.column(), input.word())).toList());
+        columns.label() == null
+            ? Observations.Cell.ONE
+            : labelCell(columns.label(), columns.label().unit()),
+        inputs.stream()
+            .map(input -> InputColumns.cell(input.column(), input.word(), input.column().unit()))
+            .toList());
   }
 
   /** One large sale among small ones is no gap, as it would be among the inputs of a table. */
-  static Observations.Cell labelCell(TableColumn label) {
-    return InputColumns.cell(label.asNumberLabel(), null);
+  static Observations.Cell labelCell(TableColumn label, Unit unit) {
+    return InputColumns.cell(label.asNumberLabel(), null, unit);
   }
 
   private ForecastSource source(SeriesGrid grid, SeriesReading reading) {
@@ -185,7 +191,10 @@ public final class ForecastReader {
         columns.labelName(),
         reading.gathered() && reading.combine().addsUp(),
         InputColumns.describe(inputs, grid.rows(), grid),
-        reading);
+        reading,
+        usedColumns()
+            .filter(column -> column.unit().certain())
+            .collect(Collectors.toMap(TableColumn::name, column -> column.unit().sign())));
   }
 
   private int horizon(List<Series> all, TimeStep step) {

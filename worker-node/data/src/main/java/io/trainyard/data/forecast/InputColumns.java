@@ -3,10 +3,13 @@ package io.trainyard.data.forecast;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Unit;
+import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;
@@ -69,17 +72,25 @@ final class InputColumns {
   /**
    * An empty cell of a category says that it has none of the words, as on a day without a holiday.
    */
-  static Observations.Cell cell(TableColumn column, @Nullable String word) {
+  static Observations.Cell cell(TableColumn column, @Nullable String word, Unit unit) {
+    if (word != null) {
+
+      return new Observations.Cell(
+          column.index(), text -> WordIndex.name(text.toString()).equalsIgnoreCase(word) ? 1 : 0);
+    }
     // In newer rows, a column of nothing but "yes" counts as words.
     boolean words = column.use() == ColumnUse.CATEGORY;
-    CellParser numbers = TableHead.parser(column);
+    CellParser numbers = TableHead.parser(column, unit);
     CellParser yesNo = CellParser.of(NumericColumnFormat.YES_NO);
     return new Observations.Cell(
         column.index(),
-        word == null
-            ? text ->
-                words && Double.isNaN(numbers.parse(text)) ? yesNo.parse(text) : numbers.parse(text)
-            : text -> text.toString().strip().equalsIgnoreCase(word) ? 1 : 0);
+        text -> {
+          // A gap would lower a sum unnoticed.
+          unit.check(column.name(), text, ErrorCode.INVALID_DATASET);
+          return words && Double.isNaN(numbers.parse(text))
+              ? yesNo.parse(text)
+              : numbers.parse(text);
+        });
   }
 
   /**

@@ -17,6 +17,7 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.cell.DateOrder;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
@@ -52,7 +53,9 @@ public record NewerHistory(List<Series> series, List<String> notes) {
       return checked(model, own, List.of());
     }
     try (ProfiledTable table = TableForms.open(model, file, scratch)) {
-      Observations rows = Observations.read(table, layout(model.source(), table, dates));
+      Observations rows =
+          Observations.read(
+              table, layout(model.source(), table, dates), own.stream().map(Series::id).toList());
       if (rows.rows() == 0) {
         String example = model.step().text(own.get(0).end());
         throw DatasetErrors.invalidItem(ReasonCode.FORECAST_NO_TIMES, file.name(), example);
@@ -119,6 +122,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     for (DataWarning warning : made.warnings(grid, label)) {
       ImportNote note = ImportNote.valueOf(warning.code());
       if (note == ImportNote.FORECAST_UNFINISHED
+          || note == ImportNote.FORECAST_DROP
           || note == ImportNote.FORECAST_UNKNOWN
           || (note == ImportNote.FORECAST_BEGUN && !continues)) {
         notes.add(warning.sentence());
@@ -147,7 +151,12 @@ public record NewerHistory(List<Series> series, List<String> notes) {
             .map(
                 input ->
                     find(table, input.column())
-                        .map(index -> InputColumns.cell(columns.column(index), input.word()))
+                        .map(
+                            index ->
+                                InputColumns.cell(
+                                    columns.column(index),
+                                    input.word(),
+                                    unit(source, input.column())))
                         .orElse(none))
             .toList());
   }
@@ -163,8 +172,12 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     }
     TableColumn label = needed.apply(source.label());
     return label.use() == ColumnUse.NUMBER
-        ? ForecastReader.labelCell(label)
-        : InputColumns.cell(label, null);
+        ? ForecastReader.labelCell(label, unit(source, source.label()))
+        : InputColumns.cell(label, null, unit(source, source.label()));
+  }
+
+  private static Unit unit(ForecastSource source, String column) {
+    return Unit.of(column, source.units().getOrDefault(column, ""));
   }
 
   private static Optional<Integer> find(ProfiledTable table, String name) {

@@ -6,11 +6,13 @@ import io.trainyard.contract.forecast.LastRows;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,10 @@ final class Observations {
   static final double LATEST = 2.5e11;
 
   private final Map<List<String>, Integer> ids = new LinkedHashMap<>();
+
+  /** For each spelling of an id, the one that names its series. */
+  private final Map<List<String>, List<String>> spellings = new HashMap<>();
+
   private final double[] times;
   private final int[] series;
   private final float[] values;
@@ -74,14 +80,21 @@ final class Observations {
     inputs = new float[inputCount][capacity];
   }
 
-  /** Throws INVALID_DATASET if the table is too large. */
-  static Observations read(ProfiledTable table, Layout layout) throws IOException {
+  /**
+   * Throws INVALID_DATASET if the table is too large.
+   *
+   * @param known the ids of a model's series, which keep their spellings
+   */
+  static Observations read(ProfiledTable table, Layout layout, List<List<String>> known)
+      throws IOException {
     long capacity = table.profiles().get(0).cells();
     long mostRows = MAX_CELLS / (4 + layout.inputs().size());
     if (capacity > mostRows) {
       throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
     }
     Observations all = new Observations((int) capacity, layout.inputs().size());
+    known.forEach(id -> all.spellings.put(id, id));
+    known.forEach(all::firstSpelling);
     DataRows.Source rows = table.rowsAnd((line, cells) -> all.skipped++);
     rows.forEach(
         row -> {
@@ -101,12 +114,21 @@ final class Observations {
     }
     List<String> id = layout.ids().stream().map(i -> row.cell(i).toString().strip()).toList();
     times[rows] = time;
-    series[rows] = ids.computeIfAbsent(id, unused -> ids.size());
+    List<String> named = spellings.containsKey(id) ? spellings.get(id) : firstSpelling(id);
+    series[rows] = ids.computeIfAbsent(named, unused -> ids.size());
     values[rows] = layout.label().floatOf(row);
     for (int i = 0; i < inputs.length; i++) {
       inputs[i][rows] = layout.inputs().get(i).floatOf(row);
     }
     rows++;
+  }
+
+  /** Ids that look the same are one series. */
+  private List<String> firstSpelling(List<String> id) {
+    List<String> first =
+        spellings.computeIfAbsent(id.stream().map(WordIndex::name).toList(), unused -> id);
+    spellings.putIfAbsent(id, first);
+    return first;
   }
 
   /** See {@link LastRows#numbers}. */

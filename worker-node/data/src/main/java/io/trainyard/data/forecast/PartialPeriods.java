@@ -86,15 +86,18 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
   }
 
   /** Returns whether the period of the latest row is to be left out. */
-  boolean isUnfinished(List<Series> all, double latest) {
-    if (reading.asked().keepPartial() != null) {
-      return !reading.asked().keepPartial();
-    }
-    return reading.parts() != null
-        ? lacksRows(latest, 1)
-        : reading.combine().addsUp()
-            && LONG_STEPS.contains(step.word())
-            && breaksOff(all, step.indexOf(latest));
+  boolean isUnfinished(double latest) {
+    Boolean keep = reading.asked().keepPartial();
+    return keep == null ? lacksRows(latest, 1) : !keep;
+  }
+
+  /** Returns whether the last amount is far too low, and the times cannot tell if it is final. */
+  boolean mayBeUnfinished(List<Series> all, double latest) {
+    return reading.asked().keepPartial() == null
+        && reading.parts() == null
+        && reading.combine().addsUp()
+        && LONG_STEPS.contains(step.word())
+        && breaksOff(all, step.indexOf(latest));
   }
 
   /** Returns whether nearly all series fall far more than ever in the last period, not before. */

@@ -41,7 +41,7 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
                 series ->
                     known.before(series.withZeros(time -> overwrites, series.end()).from(start)))
             .toList();
-    boolean unfinished = times.getCount() > 0 && partial.isUnfinished(all, times.getMax());
+    boolean unfinished = times.getCount() > 0 && partial.isUnfinished(times.getMax());
     long end = unfinished ? step.indexOf(times.getMax()) : Long.MAX_VALUE;
     List<Series> whole =
         all.stream()
@@ -102,6 +102,14 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
   List<DataWarning> warnings(SeriesGrid grid, String label) {
     List<DataWarning> all = new ArrayList<>();
     ReadingOptions asked = reading.asked();
+    grid.rows().valueTimes().max().stream()
+        .filter(latest -> new PartialPeriods(grid.step(), reading).mayBeUnfinished(series, latest))
+        .mapToObj(latest -> grid.step().text(grid.step().indexOf(latest)))
+        .forEach(
+            last ->
+                all.add(
+                    DataWarning.of(
+                        ImportNote.FORECAST_DROP, Map.of("keepPartial", "false"), last)));
     if (reading.unfinished() != null) {
       all.add(
           DataWarning.of(

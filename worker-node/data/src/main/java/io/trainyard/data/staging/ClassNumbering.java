@@ -3,10 +3,12 @@ package io.trainyard.data.staging;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.table.cell.WordIndex;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +30,7 @@ public final class ClassNumbering {
 
   private final Map<String, Integer> numbers = new LinkedHashMap<>();
   private final Map<String, List<String>> spellings = new LinkedHashMap<>();
+  private final Map<String, String> byLook = new HashMap<>();
   private boolean merging;
 
   /** Whether later names that are {@linkplain #similarNames similar} count as the first of them. */
@@ -36,14 +39,18 @@ public final class ClassNumbering {
   }
 
   /**
-   * Returns the number of a class in the order of appearance. Names that differ only in how their
-   * characters are composed are one class.
+   * Returns the number of a class in the order of appearance. Names that look the same are one
+   * class.
    *
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if there are more than
    *     {@value #MAX_CLASSES} classes
    */
   public int numberOf(String written) {
-    String name = Normalizer.normalize(written, Normalizer.Form.NFC);
+    String composed = Normalizer.normalize(written, Normalizer.Form.NFC);
+    String name =
+        numbers.containsKey(composed)
+            ? composed
+            : byLook.computeIfAbsent(WordIndex.visible(composed), unused -> composed);
     if (merging) {
       List<String> group = spellings.computeIfAbsent(key(name), unused -> new ArrayList<>());
       if (!group.contains(name)) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.Dashes;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.Row;
@@ -44,7 +45,12 @@ public record ImportCellReader(int[] positions, CellParser[] parsers) {
   }
 
   private static CellParser parser(TableColumn input, @Nullable NumericColumnFormat syntax) {
-    return syntax == null ? input.words() : numberParser(syntax, input.gapNumbers(), input.zeros());
+    return syntax == null ? input.words() : numberParser(syntax, input, input.unit());
+  }
+
+  /** Returns a parser for the numbers of a column that converts them to a unit. */
+  public static CellParser numberParser(NumericColumnFormat syntax, TableColumn column, Unit unit) {
+    return unit.converting(numberParser(syntax, column.gapNumbers(), column.zeros()));
   }
 
   /** A parser that returns NaN for numbers that stand for missing values. */

@@ -11,7 +11,7 @@ import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.Dashes;
-import io.trainyard.data.table.cell.NumberCells;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.cell.ValueText;
 import io.trainyard.data.table.column.ColumnProfile;
 import io.trainyard.data.table.column.TableColumn;
@@ -147,9 +147,7 @@ final class ImputationAndScaling {
   /** Predictions take the unit from the example, whose row can have a gap or one of many units. */
   private String withUnit(int i, NumericColumnFormat syntax, String example) {
     ColumnProfile profile = columns.get(i).profile();
-    boolean bare = example.isEmpty() || NumberCells.unit(example).isEmpty();
-    boolean misleads = bare ? !profile.unit().isEmpty() : profile.hasMixedUnits();
-    if (!misleads) {
+    if (Unit.signOf(example).equals(profile.unit()) || !syntax.isNumber()) {
       return example;
     }
     char mark = syntax == NumericColumnFormat.DECIMAL_COMMA ? ',' : '.';

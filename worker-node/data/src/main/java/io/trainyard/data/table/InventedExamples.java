@@ -41,7 +41,8 @@ public final class InventedExamples {
         table.delimiter(),
         table.texts().stream().map(InventedExamples::of).toList(),
         table.numberLabel(),
-        table.tagLabel());
+        table.tagLabel(),
+        table.labelUnit());
   }
 
   /** The number that the invented example of a column stands for. */

@@ -34,7 +34,7 @@ public final class LabelCells {
     this.parser =
         syntax == null
             ? column.words()
-            : ImportCellReader.numberParser(syntax, column.gapNumbers(), column.zeros());
+            : ImportCellReader.numberParser(syntax, column, column.unit());
     this.names = number ? List.of(Words.printable(column.name())) : column.words().names();
   }
 

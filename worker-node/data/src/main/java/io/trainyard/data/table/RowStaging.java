@@ -9,6 +9,7 @@ import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.table.cell.TextCells;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the rows of a table, each as one double for every input, followed by its lists and codes,
@@ -33,9 +35,14 @@ final class RowStaging {
   private final StagedCells kept;
   private final StagedTexts texts;
   private final List<ItemSample> samples = new ArrayList<>();
+  private final List<Unit> units;
   private long withoutClass;
 
-  RowStaging(ItemStaging staging, StagedCells kept, StagedTexts texts) {
+  /**
+   * @param units of each input, and then of the label
+   */
+  RowStaging(ItemStaging staging, StagedCells kept, StagedTexts texts, List<Unit> units) {
+    this.units = units;
     this.kept = kept;
     this.texts = texts;
 
@@ -75,7 +82,10 @@ final class RowStaging {
       Row row = new Row();
       while (rows.read(row)) {
         String name = labels.name(row.cell(classColumn));
-        if (name == null) {
+        DatasetFault refused = refusedUnit(table, row, inputs, classColumn);
+        if (refused != null) {
+          faults.add(refused);
+        } else if (name == null) {
           withoutClass++;
         } else if (labels.isValid(name)) {
           List<String> cells =
@@ -97,6 +107,20 @@ final class RowStaging {
         }
       }
     }
+  }
+
+  private @Nullable DatasetFault refusedUnit(
+      ProfiledTable table, Row row, ImportCellReader inputs, int classColumn) {
+    for (int i = 0; i < units.size(); i++) {
+      int column = i < inputs.size() ? inputs.position(i) : classColumn;
+      if (units.get(i).refuses(row.cell(column))) {
+        String why =
+            ImportNote.FAULT_UNIT.sentence(Words.printable(cell(row, column)), units.get(i).sign());
+        return DatasetFault.ofLine(
+            table.text().name(), row.line(), table.layout().names().get(column), why);
+      }
+    }
+    return null;
   }
 
   private void addSample(

@@ -23,6 +23,7 @@ import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.TableColumn;
@@ -111,7 +112,9 @@ public final class TableDatasetReader {
             textColumns.stream().map(TableColumn::name).toList(),
             new TextSlots(textColumns.stream().map(TableColumn::textBytes).toList()));
     TableColumn classes = TableColumn.labelAmong(columns);
-    RowStaging rows = new RowStaging(staging, new StagedCells(inputs), texts);
+    List<Unit> units =
+        Stream.concat(inputs.stream(), Stream.of(classes)).map(TableColumn::unit).toList();
+    RowStaging rows = new RowStaging(staging, new StagedCells(inputs), texts, units);
     int[] textPositions = textColumns.stream().mapToInt(TableColumn::index).toArray();
     rows.addAll(
         table,
@@ -255,7 +258,8 @@ public final class TableDatasetReader {
             table.delimiter(),
             texts.columns(),
             number,
-            tags == null ? null : tags.label());
+            tags == null ? null : tags.label(),
+            label.unit().certain() ? label.unit().sign() : null);
     all.addAll(TableWarnings.ofCategories(preparation.inputs(), inputs));
     StagedRowEncoder trained = new StagedRowEncoder(preparation, inputs);
     SplitItems.Preview preview =

@@ -3,6 +3,7 @@ package io.trainyard.data.table;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
@@ -100,10 +101,12 @@ public record TableHead(ProfiledTable table, List<TableColumn> columns, List<Lis
 
   /** Returns NaN for what is missing or no number. */
   public static CellParser parser(TableColumn column) {
+    return parser(column, column.unit());
+  }
+
+  public static CellParser parser(TableColumn column, Unit unit) {
     NumericColumnFormat syntax = column.syntax();
     return ImportCellReader.numberParser(
-        syntax == null ? NumericColumnFormat.DECIMAL_POINT : syntax,
-        column.gapNumbers(),
-        column.zeros());
+        syntax == null ? NumericColumnFormat.DECIMAL_POINT : syntax, column, unit);
   }
 }

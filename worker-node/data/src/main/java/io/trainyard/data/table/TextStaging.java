@@ -69,7 +69,8 @@ public final class TextStaging {
             ",",
             texts.columns(),
             files.numberLabel(),
-            files.tagLabel());
+            files.tagLabel(),
+            /* labelUnit= */ null);
     StagedRowEncoder trained = new StagedRowEncoder(preparation, List.of());
     int counted = (int) Math.min(ColumnPreview.MAX_COUNTED, items);
     ColumnPreview column = ColumnPreviews.ofTexts(preparation.texts().get(0), counted);

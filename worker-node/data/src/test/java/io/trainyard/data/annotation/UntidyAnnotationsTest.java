@@ -41,6 +41,14 @@ class UntidyAnnotationsTest extends AnnotatedFixture {
   }
 
   @Test
+  void invisibleCharactersDoNotCostAClassItsName() throws IOException {
+    pictures("#.jpg");
+    text("#.xml", voc(100, 50).replace("nut", "nut\u200B"));
+
+    assertThat(boxes(read(), 0)).isEqualTo(NUT);
+  }
+
+  @Test
   void aFileWithAFaultAnnotatesNothing() throws IOException {
     pictures("#.jpg");
     files.put("more.jpg", noise());

@@ -20,20 +20,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which periods count, and which series still get a forecast. */
 class PeriodsAndEndsTest extends ReadingFixture {
   @Test
-  void aLastMonthThatBreaksOffIsLeftOutUnlessItIsKept() throws IOException {
+  void aDropInTheLastMonthCountsUnlessTheUserLeavesItOut() throws IOException {
     String table = months("revenue", i -> i == 59 ? 0.4 : 1);
+    String drop = ImportNote.FORECAST_DROP.sentence("2024-12-01");
     ParsedDataset dataset = read(table);
 
-    assertThat(next(model(dataset))).isEqualTo("2024-12-01");
-    assertThat(dataset.warnings()).contains(ImportNote.FORECAST_UNFINISHED.sentence("2024-12-01"));
-    assertThat(next(model(table, "keepPartial=true"))).isEqualTo("2025-01-01");
-    assertThat(next(model(months("revenue", i -> 1), "keepPartial=false"))).isEqualTo("2024-12-01");
+    assertThat(next(model(dataset))).isEqualTo("2025-01-01");
+    assertThat(dataset.warnings()).contains(drop);
+    assertThat(read(table, "keepPartial=true").warnings()).doesNotContain(drop);
+    assertThat(next(model(table, "keepPartial=false"))).isEqualTo("2024-12-01");
     assertThat(newer(model(dataset), "month,revenue\n2024-12,1020\n2025-01,90\n").series())
-        .allMatch(series -> series.length() == 60 && series.valueAt(series.end() - 1) == 1020);
+        .singleElement()
+        .satisfies(series -> assertThat(series.values()).hasSize(61).endsWith(1020, 90));
   }
 
   @Test
-  void realCollapsesStay() throws IOException {
+  void aFallThatIsUsualOrHasBegunEarlierGetsNoWarning() throws IOException {
     String oneOfTwo =
         lines(
             "month,store,revenue",
@@ -50,7 +52,8 @@ class PeriodsAndEndsTest extends ReadingFixture {
             months("revenue", i -> i == 59 ? 0.2 : i == 58 ? 0.6 : 1),
             months("revenue", i -> i % 12 == 11 ? 0.4 : 1),
             oneOfTwo)) {
-      assertThat(next(model(table, "horizon=1"))).isEqualTo("2025-01-01");
+      assertThat(read(table, "horizon=1").warnings())
+          .doesNotContain(ImportNote.FORECAST_DROP.sentence("2024-12-01"));
     }
   }
 

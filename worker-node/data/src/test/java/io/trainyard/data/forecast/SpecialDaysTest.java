@@ -16,6 +16,7 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
@@ -46,7 +47,8 @@ class SpecialDaysTest {
             false,
             null,
             null,
-            null));
+            null),
+        Map.of());
   }
 
   private static float[] daily(int days, int beyond, ToDoubleFunction<LocalDate> value) {

@@ -1,6 +1,7 @@
 package io.trainyard.data.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.NumericColumnFormat;
@@ -79,13 +80,12 @@ class InventedExamplesTest {
   }
 
   @Test
-  void aShareInAColumnOfPercentagesIsStillNoted() {
+  void aShareInAColumnOfPercentagesIsStillRefused() {
     PredictionRowPreparer preparer =
         new PredictionRowPreparer(
             InventedExamples.of(table(NumericColumnFormat.DECIMAL_POINT, "7 %", 41, 20)));
 
-    preparer.encode(Map.of("x", 0.4));
-
-    assertThat(preparer.notes()).singleElement().asString().contains("learned in percent");
+    assertThatThrownBy(() -> preparer.encode(Map.of("x", 0.4)))
+        .hasMessageContaining("learned in percent");
   }
 }

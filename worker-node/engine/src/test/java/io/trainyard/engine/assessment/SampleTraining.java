@@ -85,7 +85,7 @@ final class SampleTraining {
     List<String> names = inputs.stream().map(InputColumn::name).toList();
     TablePreparation table =
         new TablePreparation(
-            inputs, names, true, "tags", ",", List.of(), null, new TagLabel("tags", "|"));
+            inputs, names, true, "tags", ",", List.of(), null, new TagLabel("tags", "|"), null);
     return new SampleTraining(ItemShape.of(columns), tags, table, items);
   }
 

@@ -67,7 +67,8 @@ class TagModelTest {
           ",",
           List.of(),
           null,
-          new TagLabel("tags", "|"));
+          new TagLabel("tags", "|"),
+          null);
   private static final Hyperparameters SETTINGS =
       new Hyperparameters(
           6, 32, 0.01, 7L, Map.of("keep", "best", "folds", 2, "units", List.of(16)));

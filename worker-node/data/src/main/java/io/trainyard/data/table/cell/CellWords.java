@@ -27,6 +27,11 @@ public final class CellWords {
     return sorted(List.of(DecoratedNumber.CURRENCIES, DecoratedNumber.UNITS));
   }
 
+  /** The spellings of each unit that has several, with blanks between them. */
+  public static List<String> sameUnits() {
+    return Unit.SPELLINGS.stream().map(same -> String.join(" ", sorted(List.of(same)))).toList();
+  }
+
   public static List<String> currencies() {
     return sorted(List.of(DecoratedNumber.CURRENCIES));
   }

@@ -77,14 +77,15 @@ public final class WordIndex {
         : lowerCase;
   }
 
-  /**
-   * Removes what nobody sees: control characters, line breaks, accents in characters of their own,
-   * and the decimals of a whole number, which some programs write.
-   */
-  public static String name(String word) {
+  /** Removes what nobody sees: control characters, kinds of blanks, and separate accents. */
+  public static String visible(String word) {
     String composed = Normalizer.normalize(word, Normalizer.Form.NFC);
-    String visible = INVISIBLE.matcher(composed).replaceAll("");
-    String name = BLANKS.matcher(visible).replaceAll(" ").strip();
+    return BLANKS.matcher(INVISIBLE.matcher(composed).replaceAll("")).replaceAll(" ").strip();
+  }
+
+  /** Also removes the decimals of a whole number, which some programs write. */
+  public static String name(String word) {
+    String name = visible(word);
     Matcher number = ZERO_DECIMALS.matcher(name);
     return number.matches() ? number.group(1) : name;
   }

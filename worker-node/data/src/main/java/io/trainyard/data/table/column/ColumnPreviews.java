@@ -22,12 +22,22 @@ public final class ColumnPreviews {
         column.use(),
         column.reason(),
         gaps(column, range),
-        Math.min(ColumnPreview.MAX_COUNTED, profile.texts().size()),
+        Math.min(ColumnPreview.MAX_COUNTED, differentValues(column)),
         range == null && !column.text() ? someValues(column) : List.of(),
         range == null || range.count() == 0 ? null : column.lowest(),
         range == null || range.count() == 0 ? null : column.highest(),
         example(column),
         column.text() ? true : null);
+  }
+
+  /** The spellings of a word are one value. */
+  private static int differentValues(TableColumn column) {
+    boolean words = column.syntax() == null && hasCountedWords(column);
+    return words ? column.words().names().size() : column.profile().texts().size();
+  }
+
+  private static boolean hasCountedWords(TableColumn column) {
+    return column.use() != ColumnUse.LEFT_OUT && !column.profile().hasManyTexts() && !column.text();
   }
 
   private static String example(TableColumn column) {
@@ -41,9 +51,7 @@ public final class ColumnPreviews {
   private static long gaps(TableColumn column, @Nullable NumberProfile range) {
     ColumnProfile profile = column.profile();
     if (range == null) {
-      boolean counted =
-          column.use() != ColumnUse.LEFT_OUT && !profile.hasManyTexts() && !column.text();
-      return counted ? profile.cells() - column.words().total() : profile.gaps();
+      return hasCountedWords(column) ? profile.cells() - column.words().total() : profile.gaps();
     }
     long gapNumbers = column.gapNumbers().stream().mapToLong(range::countOf).sum();
     return profile.cells() - range.count() + gapNumbers;

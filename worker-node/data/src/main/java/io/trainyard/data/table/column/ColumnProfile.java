@@ -7,8 +7,12 @@ import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.cell.DateCells;
 import io.trainyard.data.table.cell.NumberCells;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.cell.YesNoCells;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +26,7 @@ public final class ColumnProfile {
 
   private final WordCounts texts;
   private final TwoReadings numbers =
-      new TwoReadings(
-          text -> NumberCells.parse(text, false), text -> NumberCells.parse(text, true));
+      new TwoReadings(text -> number(text, false), text -> number(text, true));
   private final TwoReadings dates =
       new TwoReadings(
           text -> DateCells.parseDate(text, false), text -> DateCells.parseDate(text, true));
@@ -42,7 +45,7 @@ public final class ColumnProfile {
   private int differentWords;
   private String unit = "";
   private long cellsWithUnit;
-  private boolean mixedUnits;
+  private long refusedUnits;
   private boolean manyTexts;
   private @Nullable ColumnWords words;
   private @Nullable WordSurvey survey;
@@ -100,7 +103,21 @@ public final class ColumnProfile {
     };
   }
 
+  private double number(CharSequence text, boolean decimalComma) {
+    double written = NumberCells.parse(text, decimalComma);
+    double value =
+        unit.isEmpty() ? written : new Unit(unit, true).convert(written, Unit.signOf(text));
+    return Double.isNaN(value) ? written : value;
+  }
+
+  /** Numbers are converted to the most frequent unit among the counted texts. */
   private void examineCounted() {
+    Map<String, Long> units = new LinkedHashMap<>();
+    for (int i = 0; !manyTexts && i < texts.size(); i++) {
+      units.merge(Unit.signOf(texts.word(i)), texts.count(i), Long::sum);
+    }
+    units.keySet().removeIf(sign -> !Unit.isKnown(sign));
+    unit = units.keySet().stream().max(Comparator.comparing(units::get)).orElse(unit);
     for (int i = 0; !manyTexts && i < texts.size(); i++) {
       examine(texts.word(i), texts.count(i));
     }
@@ -108,7 +125,7 @@ public final class ColumnProfile {
 
   private void examine(CharSequence text, long count) {
     if (numbers.add(text, count)) {
-      examineUnit(NumberCells.unit(text), count);
+      examineUnit(text, count);
     } else if (!dashes.add(text, count)) {
       examineOther(text, count);
     }
@@ -124,11 +141,12 @@ public final class ColumnProfile {
     }
   }
 
-  private void examineUnit(String found, long count) {
+  private void examineUnit(CharSequence text, long count) {
+    String found = Unit.signOf(text);
     if (!found.isEmpty()) {
-      mixedUnits |= !unit.isEmpty() && !unit.equals(found);
-      unit = found;
+      unit = unit.isEmpty() ? found : unit;
       cellsWithUnit += count;
+      refusedUnits += new Unit(unit, true).refuses(text) ? count : 0;
     }
   }
 
@@ -228,19 +246,26 @@ public final class ColumnProfile {
     return times;
   }
 
-  /** The unit of most of its values; empty if they have none, or not always the same. */
+  /** The most frequent unit; empty if most values have none. */
   public String unit() {
     long zeroDashes = zeros == ZeroCells.NONE ? 0 : dashes.withCurrency();
     long written = cells - empty - gaps - possibleGaps - zeroDashes;
-    return mixedUnits || 2 * cellsWithUnit <= written ? "" : unit;
+    return 2 * cellsWithUnit <= written ? "" : unit;
+  }
+
+  /** If few cells have a unit, and the name has none, the cells are at least converted alike. */
+  Unit unit(String name) {
+    Unit known = Unit.of(name, unit());
+    return known.sign().isEmpty() && hasUnit() ? new Unit(unit, false) : known;
   }
 
   boolean hasUnit() {
-    return !unit.isEmpty();
+    return cellsWithUnit > 0;
   }
 
-  public boolean hasMixedUnits() {
-    return mixedUnits;
+  /** Returns whether more than a few cells have units that cannot be converted into each other. */
+  boolean hasMixedUnits() {
+    return refusedUnits > 0 && !Shares.isNearlyAll(cellsWithUnit - refusedUnits, cellsWithUnit);
   }
 
   /** The different texts; not all of them if {@link #hasManyTexts()}. */

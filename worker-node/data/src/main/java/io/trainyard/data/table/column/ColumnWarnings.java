@@ -36,6 +36,7 @@ public final class ColumnWarnings {
       warnings.addSpellings();
     } else if (column.use() != ColumnUse.LEFT_OUT) {
       warnings.addMeaning(decimalsClear);
+      warnings.addConverted();
       warnings.addGaps();
       warnings.addCodes();
     }
@@ -126,6 +127,23 @@ public final class ColumnWarnings {
         .findFirst();
   }
 
+  private void addConverted() {
+    if (profile.hasUnit() && column.syntax() != null) {
+      CellParser written = CellParser.of(column.syntax());
+      CellParser converted = column.unit().converting(written);
+      profile.someTexts().stream()
+          .filter(text -> Math.abs(converted.parse(text) - written.parse(text)) > 0)
+          .limit(1)
+          .forEach(
+              text ->
+                  sentences.add(
+                      ImportNote.READ_AS.sentence(
+                          column.name(),
+                          text,
+                          Words.number(converted.parse(text), 4) + " " + column.unit().sign())));
+    }
+  }
+
   private void addGaps() {
     column
         .gapNumbers()
@@ -141,7 +159,7 @@ public final class ColumnWarnings {
       CellParser parser = Dashes.asZero(column.zeros(), CellParser.of(syntax));
       List<String> odd =
           profile.someTexts().stream()
-              .filter(text -> CellKind.of(text) != CellKind.GAP)
+              .filter(text -> CellKind.of(text) != CellKind.GAP && !column.unit().refuses(text))
               .filter(text -> Double.isNaN(parser.parse(text)))
               .toList();
       if (!odd.isEmpty()) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.cell.ValueText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,10 @@ public record TableColumn(
 
   public ZeroCells zeros() {
     return syntax == null || syntax.isNumber() ? profile.zeros() : ZeroCells.NONE;
+  }
+
+  public Unit unit() {
+    return syntax != null && syntax.isNumber() ? profile.unit(name) : Unit.NONE;
   }
 
   public ColumnWords words() {

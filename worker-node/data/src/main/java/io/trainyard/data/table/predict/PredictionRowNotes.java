@@ -26,7 +26,6 @@ final class PredictionRowNotes {
   private static final int FEW_MISSING = 3;
 
   private static final int MISSING_NAMED = 10;
-  private static final String PERCENT = "%";
 
   /** Infinity counts as a gap, but gets a note because nobody left it on purpose. */
   private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
@@ -34,7 +33,6 @@ final class PredictionRowNotes {
   private final Map<String, Cells> missing = new LinkedHashMap<>();
   private final Map<String, Cells> unknown = new LinkedHashMap<>();
   private final Map<String, Cells> filled = new LinkedHashMap<>();
-  private final Map<String, Cells> shares = new LinkedHashMap<>();
 
   private final Map<String, Long> textNotes = new LinkedHashMap<>();
   private final Map<String, Cells> gapsOfRows = new LinkedHashMap<>();
@@ -83,21 +81,9 @@ final class PredictionRowNotes {
     }
   }
 
-  /** Notes a value such as 0.1 in a column of percentages, because it can also mean 10 %. */
-  void checkPercentage(NumberInput input, double value, String text) {
-    boolean share = Math.abs(value) <= 1 && value != 0;
-    if (share && input.example().contains(PERCENT) && !text.contains(PERCENT)) {
-      add(shares, input, text);
-    }
-  }
-
   void checkZone(NumberInput input, String text) {
     TimeZones.difference(input, text)
         .ifPresent(note -> textNotes.merge(note.sentence(input.name()), 1L, Long::sum));
-  }
-
-  void checkUnit(NumberInput input, String text) {
-    Units.difference(input, text).ifPresent(note -> textNotes.merge(note, 1L, Long::sum));
   }
 
   /** Notes a text that is empty or was cut. */
@@ -116,7 +102,6 @@ final class PredictionRowNotes {
     gapsOfRows.values().removeIf(cells -> cells.input.learnsFromGaps());
     addAll(missing, row.missing);
     addAll(unknown, row.unknown);
-    addAll(shares, row.shares);
     row.textNotes.forEach((note, count) -> textNotes.merge(note, count, Long::sum));
   }
 
@@ -143,7 +128,6 @@ final class PredictionRowNotes {
     unknown.values().forEach(cells -> sentences.add(unknown(cells)));
     filled.values().forEach(cells -> sentences.add(counted(filled(cells), cells.count)));
     sentences.addAll(aboutGapsOfRows());
-    shares.values().forEach(cells -> sentences.add(counted(share(cells), cells.count)));
     textNotes.forEach((note, count) -> sentences.add(counted(note, count)));
     int more = sentences.size() - MAX_NOTES;
     if (more <= 1) {
@@ -196,11 +180,6 @@ final class PredictionRowNotes {
     return cells.input.learnsFromGaps()
         ? ImportNote.CELL_EMPTY.sentence(cells.input.name())
         : ImportNote.CELL_FILLED.sentence(cells.input.name(), fill(cells.input));
-  }
-
-  private static String share(Cells cells) {
-    return "Column %s was learned in percent, so 0.1 without a percent sign means 0.1 %%, not 10 %%."
-        .formatted(cells.input.name());
   }
 
   private static String unknown(Cells cells) {

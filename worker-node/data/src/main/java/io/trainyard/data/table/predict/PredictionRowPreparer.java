@@ -1,5 +1,6 @@
 package io.trainyard.data.table.predict;
 
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -8,6 +9,8 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.dataset.ZeroCells;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.table.ImportCellReader;
@@ -19,10 +22,10 @@ import io.trainyard.data.table.cell.Dashes;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.cell.EpochTime;
 import io.trainyard.data.table.cell.TextCells;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.cell.ValueText;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,14 +36,16 @@ import org.jspecify.annotations.Nullable;
 /** Turns rows into items, exactly as the import did with the training data. Not thread-safe. */
 public final class PredictionRowPreparer {
 
+  private static final int USUAL_DEVIATIONS = 4;
+
   private final List<InputColumn> inputs;
   private final List<TextColumn> texts;
   private final List<String> names;
+  private final List<Unit> units;
   private final List<CellParser> parsers;
   private final RowPreparer preparer;
   private final List<String> meanings;
   private final boolean answersWithRange;
-  private final Map<String, SwappedDates> dateColumns = new LinkedHashMap<>();
   private final PredictionRowNotes notes = new PredictionRowNotes();
 
   /**
@@ -84,18 +89,23 @@ public final class PredictionRowPreparer {
     this.inputs = preparation.inputs();
     this.texts = preparation.texts();
     this.names = names;
-    IntStream.range(0, syntaxes.length)
-        .filter(i -> inputs.get(i) instanceof NumberInput number && number.syntax().isDate())
-        .forEach(i -> dateColumns.put(names.get(i), new SwappedDates()));
     this.preparer = new RowPreparer(preparation);
+    this.units = inputs.stream().map(PredictionRowPreparer::unit).toList();
     this.parsers =
         IntStream.range(0, inputs.size())
-            .mapToObj(i -> parser(inputs.get(i), syntaxes[i]))
+            .mapToObj(i -> units.get(i).converting(parser(inputs.get(i), syntaxes[i])))
             .toList();
   }
 
   static @Nullable NumericColumnFormat syntax(InputColumn input) {
     return input instanceof NumberInput number ? number.syntax() : null;
+  }
+
+  /** The example of a column shows its unit. */
+  private static Unit unit(InputColumn input) {
+    return input instanceof NumberInput number && number.syntax().isNumber()
+        ? Unit.of(input.name(), Unit.signOf(input.example()))
+        : Unit.NONE;
   }
 
   private static CellParser parser(InputColumn input, @Nullable NumericColumnFormat syntax) {
@@ -118,11 +128,6 @@ public final class PredictionRowPreparer {
    */
   public ItemContent encode(Map<String, ? extends @Nullable Object> row) {
     return finish(start(row));
-  }
-
-  /** Looks at a row of a file for swapped dates, which only all its rows together show. */
-  void survey(Map<String, String> row) {
-    dateColumns.forEach((name, dates) -> dates.add(row.getOrDefault(name, "")));
   }
 
   ItemContent finish(Encoded row) {
@@ -214,7 +219,7 @@ public final class PredictionRowPreparer {
   private double value(int input, Object cell, PredictionRowNotes ofRow) {
     boolean number = inputs.get(input) instanceof NumberInput;
     if (number && cell instanceof Number known) {
-      ofRow.checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), "");
+      checkPercentage((NumberInput) inputs.get(input), known.doubleValue(), "");
       return number((NumberInput) inputs.get(input), known.doubleValue());
     }
     if (number && cell instanceof Boolean truth) {
@@ -222,6 +227,7 @@ public final class PredictionRowPreparer {
     }
     String text = written(cell);
     CellText parsed = CellText.of(text);
+    units.get(input).check(inputs.get(input).name(), parsed, ErrorCode.INVALID_ITEM);
     double value = parsers.get(input).parse(parsed);
     if (!number && value == CategoryCells.OTHER) {
       preparer
@@ -233,11 +239,24 @@ public final class PredictionRowPreparer {
     } else if (Double.isNaN(value) && number) {
       ofRow.addUnknown(inputs.get(input), parsed);
     } else if (inputs.get(input) instanceof NumberInput known) {
-      ofRow.checkPercentage(known, value, text);
+      checkPercentage(known, value, text);
       ofRow.checkZone(known, text);
-      ofRow.checkUnit(known, text);
     }
     return value;
+  }
+
+  /**
+   * Spreadsheets save 12 % as 0.12, so such a number is refused if the column has room for both.
+   */
+  private static void checkPercentage(NumberInput input, double value, String text) {
+    boolean share = Math.abs(value) < 1 && value != 0 && Unit.signOf(text).isEmpty();
+    if (share
+        && input.example().contains("%")
+        && Math.abs(100 * value - input.mean()) <= USUAL_DEVIATIONS * input.deviation()) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_ITEM,
+          ImportNote.CELL_SHARE_OR_PERCENT.sentence(input.name(), ValueText.of(value, null)));
+    }
   }
 
   /** A number can also be a gap such as -999, or a date such as 20260324. */
@@ -254,12 +273,11 @@ public final class PredictionRowPreparer {
 
   /**
    * What people should know about the rows so far, one sentence each: dates with two meanings,
-   * missing columns, filled cells, other units, words that the training data did not have, and
-   * texts that should be numbers.
+   * missing columns, filled cells, words that the training data did not have, and texts that should
+   * be numbers.
    */
   public List<String> notes() {
     List<String> all = new ArrayList<>(meanings);
-    dateColumns.forEach((name, dates) -> dates.note(name).ifPresent(all::add));
     all.addAll(notes.sentences());
     return all;
   }

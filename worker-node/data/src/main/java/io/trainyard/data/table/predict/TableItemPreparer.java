@@ -16,6 +16,7 @@ import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.cell.DateOrder;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.cell.WordIndex;
 import io.trainyard.data.table.file.TextFile;
 import java.io.ByteArrayInputStream;
@@ -108,7 +109,6 @@ public final class TableItemPreparer implements ItemPreparer {
       long number = 0;
       for (var row = table.next(); row.isPresent(); row = table.next()) {
         var cells = row.get();
-        ofFile.survey(cells);
         number++;
         sink.atLine(table.line());
         List<String> texts = List.copyOf(cells.values());
@@ -132,7 +132,11 @@ public final class TableItemPreparer implements ItemPreparer {
     return index < 0
         ? null
         : new ItemSink.LabelColumn(
-            name, index, LabelKind.of(preparation).hasClasses() ? null : table.numbers(index));
+            name,
+            index,
+            LabelKind.of(preparation).hasClasses()
+                ? null
+                : table.numbers(index, Unit.ofLabel(preparation)));
   }
 
   /** Without names, the column is the same one only in a table of the same width. */

@@ -7,11 +7,12 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
-import io.trainyard.data.table.ImportCellReader;
 import io.trainyard.data.table.ProfiledTable;
+import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.TableWarnings;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.DateOrder;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
@@ -118,6 +119,9 @@ public final class TableRows implements Closeable {
       NumericColumnFormat known = PredictionRowPreparer.syntax(inputs.get(i));
       NumericColumnFormat syntax = syntaxes[i];
       if (dates == DateOrder.AS_TRAINED && column >= 0 && known != null && syntax != null) {
+        if (known.isDate()) {
+          SwappedDates.check(columns().get(column), table.profiles().get(column).someTexts());
+        }
         meanings.addAll(
             ColumnDetection.meaningIn(
                 table.profiles().get(column), column, columns().get(column), known, syntax));
@@ -134,11 +138,15 @@ public final class TableRows implements Closeable {
         .toList();
   }
 
-  /** Reads a column as the import reads a label that is a number; null if it has no numbers. */
-  public @Nullable ToDoubleFunction<String> numbers(int index) {
+  /**
+   * Reads a column as the import reads a label that is a number; null if it has no numbers.
+   *
+   * @param unit null for that of the column
+   */
+  public @Nullable ToDoubleFunction<String> numbers(int index, @Nullable Unit unit) {
     TableColumn column = new ListingColumns(table.layout(), table.profiles()).column(index);
     return column.use() == ColumnUse.NUMBER
-        ? numberParser(column.asNumberLabel()).orElseThrow()::parse
+        ? TableHead.parser(column.asNumberLabel(), unit == null ? column.unit() : unit)::parse
         : null;
   }
 
@@ -153,12 +161,8 @@ public final class TableRows implements Closeable {
    * @param kind null for what the cells suggest
    */
   public Optional<CellParser> numberLabel(String column, @Nullable LabelKind kind) {
-    return numberParser(new ListingColumns(table.layout(), table.profiles()).label(column, kind));
-  }
-
-  private static Optional<CellParser> numberParser(TableColumn label) {
-    return Optional.ofNullable(label.syntax())
-        .map(syntax -> ImportCellReader.numberParser(syntax, label.gapNumbers(), label.zeros()));
+    TableColumn label = new ListingColumns(table.layout(), table.profiles()).label(column, kind);
+    return label.syntax() == null ? Optional.empty() : Optional.of(TableHead.parser(label));
   }
 
   /** Returns the next row as texts by column name, or empty after the last one. */

@@ -222,7 +222,7 @@ public class PredictionRowPreparerTest {
   }
 
   @Test
-  void notesSharesInAColumnOfPercentages() throws IOException {
+  void refusesWhatCanBeAShareOrAPercentage() throws IOException {
     String percentages = "share,kind\n10%,a\n55%,b\n12%,a\n61%,b\n9%,a\n70%,b\n";
     try (ParsedDataset table = tables.read(percentages)) {
       PredictionRowPreparer preparer = new PredictionRowPreparer(preparation(table));
@@ -230,12 +230,10 @@ public class PredictionRowPreparerTest {
       preparer.encode(Map.of("share", 12));
       assertThat(preparer.notes()).isEmpty();
 
-      preparer.encode(Map.of("share", "0.1"));
-      preparer.encode(Map.of("share", 0.1));
-      assertThat(preparer.notes())
-          .containsExactly(
-              "Column share was learned in percent, so 0.1 without a percent sign means 0.1 %,"
-                  + " not 10 % (2 rows).");
+      for (Object share : List.of("0.1", 0.1)) {
+        assertThatThrownBy(() -> preparer.encode(Map.of("share", share)))
+            .hasMessageContaining("0.1 can be a percentage or a share of 1");
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.data.table.predict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -127,19 +128,23 @@ class RewrittenRowsTest {
 
   @ParameterizedTest
   @CsvSource({"'', true", "2022-04-23, false", "04/08/2022, false"})
-  void notesDatesThatASpreadsheetHasSwapped(String further, boolean swapped) {
-    SwappedDates dates = new SwappedDates();
-    List.of(
+  void refusesDatesThatASpreadsheetHasSwapped(String further, boolean swapped) {
+    List<String> cells =
+        List.of(
             "2022-03-03",
             "2022-04-08",
             "2022-12-01",
             "23/06/2022",
             "13/01/2022",
             "31/12/2022",
-            further)
-        .forEach(dates::add);
+            further);
 
-    assertThat(dates.note("day").orElse("").contains("2022-04-08 probably means 2022-08-04"))
-        .isEqualTo(swapped);
+    Throwable refusal = catchThrowable(() -> SwappedDates.check("day", cells));
+
+    if (swapped) {
+      assertThat(refusal).hasMessageContaining("2022-04-08 probably means 2022-08-04");
+    } else {
+      assertThat(refusal).isNull();
+    }
   }
 }

@@ -67,6 +67,15 @@ class TypedTablesTest {
   }
 
   @Test
+  void thePreviewCountsSpellingsThatLookTheSameOnce() throws IOException {
+    String rows = "North,a\nOld Town,b\nOld\u00A0Town,a\nM\u00FChle,b\nMu\u0308hle,a\nNorth,b\n";
+    try (ParsedDataset read = new TableFixture(folder).read("workshop,class\n" + rows.repeat(9))) {
+      assertThat(TableFixture.column(read, "workshop").distinct()).isEqualTo(3);
+      assertThat(read.features()).hasSize(3);
+    }
+  }
+
+  @Test
   void keepsValuesThatAreCalledLikeTotals() throws IOException {
     String table = "eclipse,length\n" + "Total,1.5\nPartial,2.5\n".repeat(12) + "Total,3.5\n";
 

@@ -1,6 +1,8 @@
 package io.trainyard.data.table.predict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -28,19 +30,35 @@ class UnitsAndGapsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'# kg', 8 lb, lb, kg",
-    "'# kg', 8g, g, kg",
-    "$#, 8 €, €, $",
-    "'# CAD', 8 AUD, AUD, CAD",
-    "'#°C', -8 °F, °F, °C",
-    "'#%', 8 ‰, ‰, %",
-    "'# ft', 8 Ft, Ft, ft"
+    "'# kg', 154 lb, 69.853",
+    "'# kg', 8000g, 8",
+    "'#°C', -4 °F, -20",
+    "'#°F', 10 °C, 50",
+    "'#%', 8 ‰, 0.8",
+    "'# mph', 100 km/h, 62.137"
   })
-  void namesAnotherUnit(String form, String cell, String given, String learned) throws IOException {
+  void convertsAnotherUnit(String form, String cell, double value) throws IOException {
     PredictionRowPreparer rows = trainedOn(i -> form.replace("#", size(i)));
 
-    assertThat(notes(rows, cell))
-        .containsExactly(ImportNote.CELL_OTHER_UNIT.sentence("size", given, learned));
+    assertThat(input(rows, cell)).isCloseTo(input(rows, value), within(1e-4f));
+    assertThat(rows.notes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "$#, 8 €, $",
+    "'# CAD', 8 AUD, CAD",
+    "'# CAD', $8 AUD, CAD",
+    "'# ft', 8 Ft, ft",
+    "'# kg', 8 l, kg",
+    "'# kg', 11 stone, kg"
+  })
+  void refusesAUnitThatCannotBeConverted(String form, String cell, String learned)
+      throws IOException {
+    PredictionRowPreparer rows = trainedOn(i -> form.replace("#", size(i)));
+
+    assertThatThrownBy(() -> input(rows, cell))
+        .hasMessage(ImportNote.CELL_UNIT_REFUSED.sentence("size", cell, learned));
   }
 
   @ParameterizedTest
@@ -61,8 +79,9 @@ class UnitsAndGapsTest {
 
   @Test
   void knowsTheUnitIfTheFirstRowsHaveGaps() throws IOException {
-    assertThat(notes(trainedOn(i -> i < 20 ? "" : size(i) + " kg"), "8 g"))
-        .containsExactly(ImportNote.CELL_OTHER_UNIT.sentence("size", "g", "kg"));
+    PredictionRowPreparer rows = trainedOn(i -> i < 20 ? "" : size(i) + " kg");
+
+    assertThat(input(rows, "8000 g")).isEqualTo(input(rows, 8));
   }
 
   @Test
@@ -105,6 +124,10 @@ class UnitsAndGapsTest {
 
     assertThat(rows.notes()).hasSize(2).allMatch(note -> note.endsWith(" (2 rows)."));
     assertThat(rows.notes().get(0)).startsWith("Column size has no value");
+  }
+
+  private static float input(PredictionRowPreparer rows, Object size) {
+    return rows.encode(Map.of("size", size, "distance", 5)).numbers()[0];
   }
 
   private static String size(int row) {

@@ -2,6 +2,7 @@ package io.trainyard.engine.table.export;
 
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.data.table.cell.CategoryCells;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -20,7 +21,11 @@ record CategoryKeys(List<String> keys, long[] indices) {
     CategoryCells cells = new CategoryCells(column.values());
     int fill = column.values().indexOf(column.fill());
     List<String> keys =
-        Stream.concat(column.values().stream().flatMap(CategoryKeys::spellings), GAPS.stream())
+        Stream.concat(
+                column.values().stream()
+                    .flatMap(CategoryKeys::spellings)
+                    .flatMap(CategoryKeys::lookAlikes),
+                GAPS.stream())
             .distinct()
             .filter(key -> cells.parse(key) != CategoryCells.OTHER)
             .toList();
@@ -36,6 +41,11 @@ record CategoryKeys(List<String> keys, long[] indices) {
   static List<String> gaps(CategoryInput column) {
     CategoryCells cells = new CategoryCells(column.values());
     return GAPS.stream().filter(gap -> Double.isNaN(cells.parse(gap))).toList();
+  }
+
+  private static Stream<String> lookAlikes(String value) {
+    return Stream.of(value, Normalizer.normalize(value, Normalizer.Form.NFD))
+        .flatMap(form -> Stream.of(form, form.replace(' ', '\u00A0')));
   }
 
   private static Stream<String> spellings(String value) {

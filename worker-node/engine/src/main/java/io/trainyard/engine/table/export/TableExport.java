@@ -57,6 +57,7 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
         .with("yesWords", literals(CellWords.yes()))
         .with("noWords", literals(CellWords.no()))
         .with("unitWords", literals(CellWords.units()))
+        .with("sameUnits", literals(CellWords.sameUnits()))
         .with("currencyWords", literals(CellWords.currencies()))
         .with("monthNames", literals(CellWords.months()));
   }

@@ -23,6 +23,7 @@ import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.node.service.UploadedFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -265,7 +266,7 @@ final class AdditionReader {
       }
       String cell = cells.get(labelColumn.index());
       ToDoubleFunction<String> numbers = labelColumn.numbers();
-      if (numbers == null) {
+      if (numbers == null || Unit.ofLabel(preparation).refuses(cell)) {
         return cell;
       }
       double number = numbers.applyAsDouble(cell);

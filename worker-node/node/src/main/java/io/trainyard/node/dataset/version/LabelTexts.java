@@ -7,11 +7,13 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.table.cell.CellParser;
+import io.trainyard.data.table.cell.Unit;
 import io.trainyard.data.tags.TagCells;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +85,9 @@ record LabelTexts(DatasetManifest manifest) {
     if (!(Math.abs(value) <= NumberLabel.MAX_VALUE)) {
       throw invalid("label", "The label of %s must be a number, not \"%s\".", item, written);
     }
-    return value;
+    Unit unit = Unit.ofLabel(manifest.preparation());
+    unit.check(manifest.labels().get(0), written, ErrorCode.INVALID_REQUEST);
+    return unit.convert(value, Unit.signOf(written));
   }
 
   private static String joined(Stream<String> names) {

@@ -26,6 +26,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TableVersionsTest extends VersionsFixture {
   @Test
+  void convertsOrRefusesTheUnitsOfNewLabels() throws IOException {
+    store(text("n.csv", table(90, row -> row * 7 % 90 + ".25 kg")), Map.of("predict", "number"));
+
+    StoredItems second =
+        change(correct(line(2, "label", "3500 g")), text("m.csv", "x,y,label\n1,2,0.04 t\n"));
+
+    assertThat(labels(second)).containsEntry("2", "3.5").containsEntry("m.csv2", "40.0");
+    assertRefused(
+        INVALID_REQUEST,
+        "cannot be converted to kg",
+        () -> change(add(), text("l.csv", "x,y,label\n3,2,9 l\n")));
+  }
+
+  @Test
   void correctsConfirmsAndLeavesOutRowsByTheirLine() throws IOException {
     Map<String, String> expected = labels(storeAnimals());
     expected.put("2", "cat");
