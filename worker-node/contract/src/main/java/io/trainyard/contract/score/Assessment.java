@@ -247,8 +247,16 @@ public record Assessment(
     return atThreshold == null ? this : atThreshold;
   }
 
+  /** Adds a caveat to the estimate, unless that already does not hold. */
+  public Assessment withCaveat(@Nullable Caveat caveat) {
+    return caveat == null || estimate == null || !estimate.holds()
+        ? this
+        : with(
+            estimate.withCaveat(caveat), findings, points, mistakes, doubtfulLabels, columns, null);
+  }
+
   public Assessment withFindings(List<Finding> found) {
-    return with(found, points, mistakes, doubtfulLabels, columns, null);
+    return with(estimate, found, points, mistakes, doubtfulLabels, columns, null);
   }
 
   /** Adds the verdict, which the other {@code with} methods drop. */
@@ -262,19 +270,20 @@ public record Assessment(
                 .map(first -> first.text() + " ")
                 .collect(Collectors.joining())
             + estimate.sentence();
-    return with(findings, points, mistakes, doubtfulLabels, columns, words);
+    return with(estimate, findings, points, mistakes, doubtfulLabels, columns, words);
   }
 
   /** The figures without the true and predicted values of single items. */
   public Assessment withoutItems() {
-    return with(findings, List.of(), ItemPage.EMPTY, ItemPage.EMPTY, columns, null);
+    return with(estimate, findings, List.of(), ItemPage.EMPTY, ItemPage.EMPTY, columns, null);
   }
 
   public Assessment withItems(ItemPage worst, ItemPage doubtful, List<String> names) {
-    return with(findings, points, worst, doubtful, names, null);
+    return with(estimate, findings, points, worst, doubtful, names, null);
   }
 
   private Assessment with(
+      @Nullable Estimate expected,
       List<Finding> found,
       List<NumberErrors.Point> drawn,
       ItemPage worst,
@@ -282,7 +291,7 @@ public record Assessment(
       List<String> names,
       @Nullable String words) {
     return new Assessment(
-        estimate,
+        expected,
         found,
         classes,
         curve,

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     without it, by which runs are ranked
  * @param boxes only for boxes. The value and its interval are then the mAP50, although the metric
  *     is named {@code accuracy} for released clients; the items are pictures
+ * @param caveat why the estimate does not hold, or which test items it does not count
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(
@@ -52,7 +53,8 @@ public record Estimate(
     @Nullable RareClass rare,
     @Nullable Sums sums,
     @Nullable Estimate atThreshold,
-    @Nullable DetectionRates boxes) {
+    @Nullable DetectionRates boxes,
+    @Nullable Caveat caveat) {
 
   public Estimate {
     if (metric == null
@@ -94,6 +96,7 @@ public record Estimate(
         rare,
         sums,
         atThreshold,
+        null,
         null);
   }
 
@@ -185,7 +188,32 @@ public record Estimate(
       @Nullable DetectionRates ofBoxes) {
     return new Estimate(
         metric, value, low, high, baseline, items, rmse, r2, span, ofTags, changed, found, totals,
-        measured, ofBoxes);
+        measured, ofBoxes, caveat);
+  }
+
+  public Estimate withCaveat(@Nullable Caveat found) {
+    return new Estimate(
+        metric,
+        value,
+        low,
+        high,
+        baseline,
+        items,
+        rmse,
+        r2,
+        span,
+        tags,
+        changed,
+        rare,
+        sums,
+        atThreshold,
+        boxes,
+        found);
+  }
+
+  /** Returns whether the score may be expected of new items. */
+  public boolean holds() {
+    return caveat == null || !caveat.voidsTheVerdict();
   }
 
   /** Returns the estimate to show, which is that of the stored threshold if there is one. */
@@ -198,18 +226,19 @@ public record Estimate(
     boolean looksEqual = rounded().value().compareTo(cautious.rounded().value()) == 0;
     return score().isBetterThan(cautious.score()) && !looksEqual
         ? new Estimate(
-            metric,
-            cautious.value,
-            cautious.low,
-            cautious.high,
-            cautious.baseline,
-            items,
-            rmse,
-            r2,
-            span,
-            cautious.tags,
-            new ChangedScore(value, low, high, baseline),
-            /* rare= */ null)
+                metric,
+                cautious.value,
+                cautious.low,
+                cautious.high,
+                cautious.baseline,
+                items,
+                rmse,
+                r2,
+                span,
+                cautious.tags,
+                new ChangedScore(value, low, high, baseline),
+                /* rare= */ null)
+            .withCaveat(caveat)
         : this;
   }
 
@@ -218,16 +247,17 @@ public record Estimate(
     return changed == null
         ? this
         : new Estimate(
-            metric,
-            changed.value(),
-            changed.low(),
-            changed.high(),
-            changed.baseline(),
-            items,
-            rmse,
-            r2,
-            span,
-            tags);
+                metric,
+                changed.value(),
+                changed.low(),
+                changed.high(),
+                changed.baseline(),
+                items,
+                rmse,
+                r2,
+                span,
+                tags)
+            .withCaveat(caveat);
   }
 
   public Estimate withSpan(ForecastSpan forecast) {

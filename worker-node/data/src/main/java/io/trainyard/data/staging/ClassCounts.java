@@ -71,7 +71,7 @@ public record ClassCounts(List<String> names, long[] training, long[] test, long
     return warnings;
   }
 
-  Optional<DataWarning> onlyTested() {
+  public Optional<DataWarning> onlyTested() {
     List<String> untrained = new ArrayList<>(names);
     untrained.removeAll(trained());
     return untrained.isEmpty()

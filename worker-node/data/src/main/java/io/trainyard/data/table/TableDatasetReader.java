@@ -102,7 +102,7 @@ public final class TableDatasetReader {
       throw DatasetErrors.invalidOption("delimiter", ReasonCode.ONE_COLUMN, file);
     }
     table.checkGaps();
-    TableArrangement arranging = new TableArrangement(scan(table), test.isPresent());
+    TableArrangement arranging = new TableArrangement(scan(table));
     List<TableColumn> columns = arranging.columns();
     List<TableColumn> inputs = inputs(columns);
     List<TableColumn> textColumns = columns.stream().filter(TableColumn::text).toList();

@@ -48,7 +48,7 @@ class TableSplitsTest extends TableSplitsFixture {
   @CsvSource({"seed=3, true", "testShare=0.2, false", "split=time, false"})
   void foldsMayLearnOnlyTestRowsThatNobodyAskedFor(String option, boolean drawn)
       throws IOException {
-    assertThat(read(days(i -> i), option).table().arrangement().splits().testDrawn())
+    assertThat(read(days(i -> i * 77 % 240), option).table().arrangement().splits().testDrawn())
         .isEqualTo(drawn);
   }
 
@@ -95,16 +95,13 @@ class TableSplitsTest extends TableSplitsFixture {
   }
 
   @Test
-  void proposesGroupsOfWordsThatShareTheirLabel() throws IOException {
-    String text =
-        patients("home town", id -> "" + (char) ('a' + id / 8) + (char) ('k' + id % 8) + "ton");
-    Result proposed = read(text);
-    Result grouped = read(text, "group=" + proposed.warnings().get(0).options().get("group"));
+  void groupsWordsThatShareTheirLabel() throws IOException {
+    Result result =
+        read(patients("who", id -> "" + (char) ('a' + id / 8) + (char) ('k' + id % 8) + "son"));
 
-    assertThat(proposed.warnings().get(0).sentence()).endsWith("(--group 1).");
-    assertThat(proposed.together(i -> i % 60)).isFalse();
-    assertThat(grouped.together(i -> i % 60)).isTrue();
-    assertThat(grouped.warnings()).isEmpty();
+    assertThat(result.codes()).containsExactly("ROWS_GROUPED");
+    assertThat(result.together(i -> i % 60)).isTrue();
+    assertThat(result.table().columns()).containsExactly("a", "b", "c");
   }
 
   @Test
@@ -147,14 +144,15 @@ class TableSplitsTest extends TableSplitsFixture {
   }
 
   @Test
-  void proposesASplitByTimeOnlyIfTheRowsFollowIt() throws IOException {
-    assertThat(read(days(i -> i / 2)).warnings())
+  void splitsByTimeIfTheRowsFollowItAndWarnsOfARandomSplit() throws IOException {
+    assertThat(read(days(i -> i / 2)).rows(Split.TEST)).hasSize(40).allMatch(row -> row >= 200);
+    assertThat(read(days(i -> i / 2), "split=random").warnings())
         .singleElement()
         .satisfies(
             warning ->
                 assertThat(warning.values()).containsExactly("day", "2025-01-01", "2025-04-30"),
             warning -> assertThat(warning.options()).isEqualTo(Map.of("split", "time")));
-    assertThat(read(days(i -> 300 - i)).codes()).containsExactly("ORDERED_IN_TIME");
+    assertThat(read(days(i -> 300 - i)).codes()).containsExactly("TESTED_ON_LATEST");
     assertThat(read(days(i -> i * 77 % 240)).warnings()).isEmpty();
   }
 

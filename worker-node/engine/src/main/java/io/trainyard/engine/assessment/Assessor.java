@@ -1,6 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Caveat;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.Network;
@@ -89,19 +90,20 @@ public final class Assessor {
                 .toList());
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     return new Assessment(
-        heldOutEstimate.verdict(training, changes),
-        new Findings(training, heldOutEstimate, onTrainingItems, diagnosis).list(),
-        scorer.classMetrics(heldOutEstimate.predictions()),
-        scorer.thresholdCurve(heldOutEstimate.predictions()),
-        scorer.scatterPoints(heldOutEstimate.predictions()),
-        PermutationImportance.of(training, predictor),
-        describer.describe(worst),
-        describer.describe(doubtful),
-        List.of(),
-        /* verdict= */ null,
-        scorer.confusionMatrix(heldOutEstimate.predictions()),
-        MemberScores.of(training, heldOutEstimate),
-        /* forecasts= */ List.of());
+            heldOutEstimate.verdict(training, changes),
+            new Findings(training, heldOutEstimate, onTrainingItems, diagnosis).list(),
+            scorer.classMetrics(heldOutEstimate.predictions()),
+            scorer.thresholdCurve(heldOutEstimate.predictions()),
+            scorer.scatterPoints(heldOutEstimate.predictions()),
+            PermutationImportance.of(training, predictor),
+            describer.describe(worst),
+            describer.describe(doubtful),
+            List.of(),
+            /* verdict= */ null,
+            scorer.confusionMatrix(heldOutEstimate.predictions()),
+            MemberScores.of(training, heldOutEstimate),
+            /* forecasts= */ List.of())
+        .withCaveat(heldOutEstimate.worsensWithTime(training) ? Caveat.GROWING_ERROR : null);
   }
 
   /** Returns how many of its first training items a single network predicts in its assessment. */

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param job provides all items of each split
  * @param leftOut the number of rows that the import left out because their label was not a number
  */
-public record DatasetLabels(TrainingJob job, long leftOut) {
+public record DatasetLabels(TrainingJob job, long leftOut, KnownLeaks leaks) {
   private static final int BATCH_SIZE = 32;
 
   /** Reads each split once. The check is called after each batch, and may throw to stop. */

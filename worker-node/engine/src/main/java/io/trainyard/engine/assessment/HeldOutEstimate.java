@@ -5,9 +5,11 @@ import io.trainyard.contract.score.RareClass;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,9 @@ record HeldOutEstimate(
     Estimate estimate,
     List<ScoredPrediction> predictions,
     Function<List<ScoredPrediction>, Estimate> estimator) {
+
+  private static final int MIN_ITEMS_FOR_GROWTH = 20;
+  private static final double MIN_GROWTH = 0.2;
 
   private HeldOutEstimate(
       Function<List<ScoredPrediction>, Estimate> estimator, List<ScoredPrediction> predictions) {
@@ -66,6 +71,10 @@ record HeldOutEstimate(
         test.isEmpty()
             ? Optional.empty()
             : Optional.of(new HeldOutEstimate(estimator::ofTestItems, test));
+    if (test.isEmpty() && !training.hasFolds() && training.job().test().items() > 0) {
+      // KnownLeaks has taken the test items out.
+      return Optional.of(new HeldOutEstimate(estimator::ofTestItems, outOfFold));
+    }
     if (!training.hasFolds() || training.job().groups().byTime() || outOfFold.isEmpty()) {
       return testEstimate;
     }
@@ -114,6 +123,20 @@ record HeldOutEstimate(
     return conservative.changed() == null || (rare != null && rare.mostlyMissed())
         ? conservative.withRare(rare)
         : conservative;
+  }
+
+  /** Returns whether, in a split by time, the later half of the items is clearly the harder one. */
+  boolean worsensWithTime(FinishedTraining training) {
+    List<ScoredPrediction> sorted =
+        predictions.stream()
+            .sorted(Comparator.comparingInt(item -> training.groupOf(item.position())))
+            .toList();
+    SampleMean earlier = SampleMean.errorOf(sorted.subList(0, sorted.size() / 2));
+    SampleMean growth =
+        SampleMean.errorOf(sorted.subList(sorted.size() / 2, sorted.size())).minus(earlier);
+    return training.job().groups().byTime()
+        && sorted.size() >= MIN_ITEMS_FOR_GROWTH
+        && growth.value() > Math.max(3 * growth.standardError(), MIN_GROWTH * earlier.value());
   }
 
   /** Returns the error rate or the mean absolute error of the baseline. */

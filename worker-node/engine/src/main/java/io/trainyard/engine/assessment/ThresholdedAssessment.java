@@ -85,7 +85,7 @@ public record ThresholdedAssessment(
     List<ConfusionCell> cells = scored.map(scorer::confusionMatrix).orElseGet(() -> cellsOf(curve));
     List<ClassFigures> classes = List.of(figures(0, cells), figures(1, cells));
     return new Assessment(
-        estimate(estimate, classes),
+        estimate(estimate, classes).withCaveat(estimate.caveat()),
         stored.findings().stream().filter(Finding::holdsWithThreshold).toList(),
         classes,
         curve,

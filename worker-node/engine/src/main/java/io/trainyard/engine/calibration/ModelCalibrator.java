@@ -2,6 +2,7 @@ package io.trainyard.engine.calibration;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -15,6 +16,7 @@ import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -25,6 +27,7 @@ public final class ModelCalibrator {
 
   private static final int BATCH_SIZE = 32;
   private static final int MAX_ITEMS = 256;
+  private static final int MIN_LATEST_ITEMS = 20;
 
   private ModelCalibrator() {}
 
@@ -61,6 +64,9 @@ public final class ModelCalibrator {
   private static ModelProvenance calibratedProvenance(
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck)
       throws IOException {
+    if (job.groups().byTime()) {
+      return model.provenance().with(job.layout().target().calibrate(latest(job, heldOut)));
+    }
     List<HeldOutPrediction> outOfFold =
         heldOut.stream()
             .filter(prediction -> !job.isUnseenByAllNetworks(prediction.split()))
@@ -73,6 +79,20 @@ public final class ModelCalibrator {
                 .calibrateEnsemble(outOfFold, ensemblePredictions(model, job.test(), cancelCheck))
             : job.layout().target().calibrate(heldOut);
     return model.provenance().with(calibration);
+  }
+
+  /**
+   * Only the test items show the errors on later items, since a fold has seen the periods around
+   * its own. If they are too few to calibrate with, the items just before them are added.
+   */
+  private static List<HeldOutPrediction> latest(TrainingJob job, List<HeldOutPrediction> heldOut) {
+    long tested = heldOut.stream().filter(item -> item.split() == Split.TEST).count();
+    return heldOut.stream()
+        .sorted(
+            Comparator.comparing((HeldOutPrediction item) -> item.split() != Split.TEST)
+                .thenComparingInt(item -> -job.groups().groupOf(item.split(), item.index())))
+        .limit(Math.max(tested, MIN_LATEST_ITEMS))
+        .toList();
   }
 
   /**

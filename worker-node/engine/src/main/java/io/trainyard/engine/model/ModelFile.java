@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.engine.archive.FloatArray;
@@ -45,8 +46,12 @@ public final class ModelFile {
       TreeEntries.write(model.trees(), zip);
       zip.add(PROVENANCE, Json.bytes(model.provenance()));
       zip.add(LABELS, lines(model.provenance().labels()));
+      Optional<JsonNode> assessment =
+          model.assessment() == null
+              ? Optional.empty()
+              : Optional.of(Json.tree(model.assessment()));
       zip.add(
-          README, ModelReadme.of(model.provenance()) + ModelReadme.otherEntries(entries(model)));
+          README, ModelReadme.of(model.provenance()) + ModelReadme.end(entries(model), assessment));
       if (model.familiarity() != null) {
         zip.add(FAMILIARITY, Json.bytes(model.familiarity()));
       }

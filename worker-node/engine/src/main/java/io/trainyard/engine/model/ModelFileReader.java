@@ -8,7 +8,6 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.score.Sums;
 import io.trainyard.data.archive.ZipDirectorySize;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
@@ -85,15 +84,10 @@ final class ModelFileReader {
       networks.add(mapped(zip, entry, parameters));
     }
     List<BlendedTrees> trees = TreeEntries.read(zip, provenance);
-    Sums sums =
-        provenance.label().numberScale().isEmpty()
-            ? null
-            : json(zip, ModelFile.ASSESSMENT, Assessment.class)
-                .map(Assessment::estimate)
-                .map(Estimate::sums)
-                .orElse(null);
+    Estimate estimate =
+        json(zip, ModelFile.ASSESSMENT, Assessment.class).map(Assessment::estimate).orElse(null);
     return new ModelParameters(
-        provenance, networks, trees, familiarity(zip, provenance), null, sums);
+        provenance, networks, trees, familiarity(zip, provenance), null, estimate);
   }
 
   static <T> Optional<T> json(ZipFile zip, String entry, Class<T> type) throws IOException {

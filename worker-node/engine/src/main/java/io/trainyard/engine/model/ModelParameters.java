@@ -1,7 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.model.Threshold;
-import io.trainyard.contract.score.Sums;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.trees.BlendedTrees;
 import java.nio.ByteBuffer;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param trees the trees beside each network
  * @param familiarity the novelty detector; null if the model has none
  * @param threshold the decision {@link Threshold}; null if the more probable class wins
- * @param sums whether a regression's predictions add up to the true total; null if not measured
+ * @param estimate the verdict, whose caveat and sums a README repeats; null if not measured
  */
 public record ModelParameters(
     ModelProvenance provenance,
@@ -23,11 +23,16 @@ public record ModelParameters(
     List<BlendedTrees> trees,
     @Nullable NoveltyDetector familiarity,
     @Nullable Double threshold,
-    @Nullable Sums sums) {
+    @Nullable Estimate estimate) {
 
   /** Sets the decision threshold of a binary classifier. Other models ignore it. */
   public ModelParameters withThreshold(@Nullable Double stored) {
     return new ModelParameters(
-        provenance, networks, trees, familiarity, provenance.classes() == 2 ? stored : null, sums);
+        provenance,
+        networks,
+        trees,
+        familiarity,
+        provenance.classes() == 2 ? stored : null,
+        estimate);
   }
 }

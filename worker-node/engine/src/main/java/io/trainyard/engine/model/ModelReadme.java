@@ -1,5 +1,7 @@
 package io.trainyard.engine.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.architecture.MirrorAveraging;
 import io.trainyard.engine.dl4j.Dl4jConfiguration;
@@ -57,8 +59,18 @@ public final class ModelReadme {
         .withOptional("temperature", model.temperature());
   }
 
+  /** Returns the README's last sections: the optional entries, and a caveat of the verdict. */
+  public static String end(Set<String> entries, Optional<JsonNode> assessment) {
+    return otherEntries(entries)
+        + assessment
+            .map(all -> all.at("/estimate/caveat").textValue())
+            .flatMap(caveat -> Sentences.PLAIN.find("verdict.caveat." + caveat))
+            .map("\n## The verdict in `assessment.json`\n%s\n"::formatted)
+            .orElse("");
+  }
+
   /** Returns the README's section about the optional entries of a model file; it may be empty. */
-  public static String otherEntries(Set<String> entries) {
+  private static String otherEntries(Set<String> entries) {
     boolean several = entries.contains(ModelFile.coefficients(1));
     boolean familiarity = entries.contains(ModelFile.FAMILIARITY);
     boolean assessment = entries.contains(ModelFile.ASSESSMENT);

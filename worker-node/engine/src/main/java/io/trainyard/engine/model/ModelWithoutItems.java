@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.engine.archive.StoredZipWriter;
@@ -36,7 +37,10 @@ public final class ModelWithoutItems {
     }
     StoredZipWriter zip = new StoredZipWriter(to);
     Set<String> entries = copyAllButReadme(file, provenance, zip);
-    zip.add(ModelFile.README, ModelReadme.of(provenance) + ModelReadme.otherEntries(entries));
+    zip.add(
+        ModelFile.README,
+        ModelReadme.of(provenance)
+            + ModelReadme.end(entries, ModelFile.readAssessment(file, JsonNode.class)));
     zip.comment(id);
     zip.finish();
     return true;

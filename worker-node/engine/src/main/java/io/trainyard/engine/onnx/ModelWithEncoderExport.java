@@ -1,5 +1,6 @@
 package io.trainyard.engine.onnx;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.engine.archive.StoredZipWriter;
 import io.trainyard.engine.encoder.Embedding;
@@ -48,7 +49,10 @@ public final class ModelWithEncoderExport {
             .over(OnnxReadme.templates(provenance, null, inputs));
     StoredZipWriter zip = new StoredZipWriter(to);
     Set<String> entries = ModelWithoutItems.copyAllButReadme(modelFile, provenance, zip);
-    zip.add("README.md", templates.fill("encoder-readme.md") + ModelReadme.otherEntries(entries));
+    zip.add(
+        "README.md",
+        templates.fill("encoder-readme.md")
+            + ModelReadme.end(entries, ModelFile.readAssessment(modelFile, JsonNode.class)));
     zip.add("Classify.java", templates.fill("Classify.java"));
     zip.add("encoder.onnx", encoder::writeTo);
     OnnxPackage.addFilesOfPrograms(zip, inputs, tokenizer);

@@ -3,6 +3,7 @@ package io.trainyard.engine.onnx;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.SumsSentences;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.model.ModelParameters;
@@ -33,6 +34,7 @@ final class OnnxReadme {
   static Templates templates(ModelParameters model, OnnxInputs inputs, ModelProto graph) {
     List<ValueInfoProto> outputs = graph.getGraph().getOutputList();
     int last = outputs.size() - 1;
+    Optional<Estimate> estimate = Optional.ofNullable(model.estimate());
     return templates(model.provenance(), model.threshold(), inputs)
         .with("outputs", outputs.stream().map(OnnxReadme::row).toList())
         .with("trees", !model.trees().get(0).byKind().isEmpty())
@@ -41,7 +43,10 @@ final class OnnxReadme {
         .with("markIndex", last)
         .withOptional(
             "sums",
-            model.sums() == null ? null : new SumsSentences(Sentences.PLAIN).of(model.sums()));
+            estimate.map(Estimate::sums).map(new SumsSentences(Sentences.PLAIN)::of).orElse(null))
+        .withOptional(
+            "verdict",
+            estimate.filter(found -> !found.holds()).map(Estimate::sentence).orElse(null));
   }
 
   /** Returns the templates and values that do not depend on the outputs. */

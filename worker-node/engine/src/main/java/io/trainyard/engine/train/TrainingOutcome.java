@@ -88,6 +88,25 @@ public sealed interface TrainingOutcome {
           added);
     }
 
+    /** Returns this outcome as it is on other held-out items. */
+    public Finished withTest(EvaluationResult tested, List<HeldOutPrediction> newHeldOut) {
+      return new Finished(
+          networks,
+          epochs,
+          iteration,
+          trainLoss,
+          validation,
+          best,
+          newestEpoch,
+          tested,
+          itemsPerSecond,
+          hyperparameters,
+          workers,
+          phaseTimes,
+          newHeldOut,
+          trees);
+    }
+
     /** Returns this outcome's history with the networks and results of another training. */
     public Finished withModelOf(Finished other) {
       return new Finished(

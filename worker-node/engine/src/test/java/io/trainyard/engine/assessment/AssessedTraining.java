@@ -70,7 +70,7 @@ record AssessedTraining(
             job,
             finished.heldOut(),
             KnownPredictions.NONE,
-            new DatasetLabels(job, 0),
+            new DatasetLabels(job, 0, KnownLeaks.NONE),
             () -> {});
     long before = cpuTime();
     Assessment assessment =

@@ -230,7 +230,7 @@ class AssessorTest {
               was.job(),
               was.heldOut(),
               KnownPredictions.NONE,
-              new DatasetLabels(was.job(), 0),
+              new DatasetLabels(was.job(), 0, KnownLeaks.NONE),
               cancel);
 
       assertThatThrownBy(

@@ -158,7 +158,12 @@ class DetectorAssessorTest {
     try {
       return Assessor.assess(
           new FinishedTraining(
-              model, job, heldOut, KnownPredictions.NONE, new DatasetLabels(job, 0), () -> {}),
+              model,
+              job,
+              heldOut,
+              KnownPredictions.NONE,
+              new DatasetLabels(job, 0, KnownLeaks.NONE),
+              () -> {}),
           new Diagnosis(job, SETTINGS),
           DataChanges.NONE);
     } finally {

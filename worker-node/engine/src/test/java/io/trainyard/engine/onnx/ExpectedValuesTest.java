@@ -13,6 +13,7 @@ import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Caveat;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.ChunkCodec;
@@ -24,6 +25,7 @@ import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.assessment.KnownLeaks;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.KnownPredictions;
@@ -150,14 +152,14 @@ class ExpectedValuesTest {
                     job,
                     finished.heldOut(),
                     KnownPredictions.NONE,
-                    new DatasetLabels(job, 0),
+                    new DatasetLabels(job, 0, KnownLeaks.NONE),
                     () -> {}),
                 new Diagnosis(job, job.hyperparameters()),
                 DataChanges.NONE)
             .orElseThrow()
             .assessment();
     return new Trained(
-        model.withAssessment(Json.bytes(found)),
+        model.withAssessment(Json.bytes(found.withCaveat(Caveat.MIXED_PERIODS))),
         Objects.requireNonNull(Objects.requireNonNull(found.estimate()).sums()));
   }
 
@@ -222,7 +224,11 @@ class ExpectedValuesTest {
     ExampleRuns.unpack(folder.resolve("onnx.zip"), folder);
     PredictedNumber own = expected.at(1);
 
-    assertThat(folder.resolve("README.md")).content().contains("so they can be added up");
+    assertThat(folder.resolve("README.md"))
+        .content()
+        .contains("so they can be added up", "does not hold for later rows");
+    ExampleRuns.unpack(folder.resolve("model.zip"), Files.createDirectory(folder.resolve("dl4j")));
+    assertThat(folder.resolve("dl4j/README.md")).content().contains("does not hold for later rows");
 
     assertThat(
             Stream.of(ExampleRuns.java(folder, ".*onnxruntime.*").strip().split(" ", -1))

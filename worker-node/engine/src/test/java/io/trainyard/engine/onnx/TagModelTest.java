@@ -26,6 +26,7 @@ import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.assessment.KnownLeaks;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.KnownPredictions;
@@ -121,7 +122,7 @@ class TagModelTest {
                     job,
                     finished.heldOut(),
                     KnownPredictions.NONE,
-                    new DatasetLabels(job, 0),
+                    new DatasetLabels(job, 0, KnownLeaks.NONE),
                     () -> {}),
                 new Diagnosis(job, job.hyperparameters()),
                 DataChanges.NONE)

@@ -18,6 +18,10 @@ record VerdictSection(ReportContent content) {
   record Advice(String text, boolean linksToMistakes, @Nullable String command) {}
 
   record Score(Estimate estimate, LabelPresenter label) {
+    boolean holds() {
+      return estimate.holds();
+    }
+
     String measured() {
       return VerdictSentences.PLAIN.measured(estimate);
     }

@@ -55,7 +55,10 @@ final class VerdictCard extends VBox {
     Estimate estimate =
         Optional.ofNullable(result.withEstimate().estimate()).map(Estimate::current).orElse(null);
     boolean weak =
-        estimate != null && (!estimate.beatsBaseline() || VerdictSentences.warnsOfMisses(estimate));
+        estimate != null
+            && (!estimate.holds()
+                || !estimate.beatsBaseline()
+                || VerdictSentences.warnsOfMisses(estimate));
     List<Finding> leading = result.findings().stream().filter(Finding::leadsTheVerdict).toList();
     (weak || leading.stream().anyMatch(finding -> !finding.rejectsFineTuning())
             ? StatusTone.WARNING
@@ -88,16 +91,23 @@ final class VerdictCard extends VBox {
   }
 
   private VBox verdict(Estimate estimate) {
-    String expectation = words.expectation(estimate);
-    String evidence = words.baseline(estimate) + " " + words.verdict().measured(estimate);
-    return !VerdictSentences.warnsOfChance(estimate)
+    String expectation = words.verdict().promise(estimate);
+    Optional<String> caveat = words.verdict().caveat(estimate);
+    String evidence =
+        words.baseline(estimate)
+            + " "
+            + words.verdict().measured(estimate)
+            + caveat.filter(text -> estimate.holds()).map(" "::concat).orElse("");
+    return estimate.holds() && !VerdictSentences.warnsOfChance(estimate)
         ? new VBox(
             2,
             LabelFactory.wrapped(expectation, "big-title"),
             LabelFactory.wrapped(evidence, "muted"))
         : new VBox(
             2,
-            LabelFactory.wrapped(texts.get("result.nearChance"), "big-title"),
+            LabelFactory.wrapped(
+                estimate.holds() ? texts.get("result.nearChance") : caveat.orElseThrow(),
+                "big-title"),
             LabelFactory.wrapped(expectation + " " + evidence, "note-text"));
   }
 

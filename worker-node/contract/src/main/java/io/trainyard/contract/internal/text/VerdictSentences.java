@@ -50,16 +50,27 @@ public record VerdictSentences(Sentences sentences) {
 
   /** Returns the figure for lists: "91 %", or what the model finds of a rare class. */
   public String figure(Estimate estimate) {
-    return rareFigure(estimate).orElseGet(() -> withFigures("verdict.figure.", estimate.current()));
+    return rareFigure(estimate)
+        .orElseGet(() -> marked(estimate, withFigures("verdict.figure.", estimate.current())));
   }
 
   /** Returns the figure with its interval, for comparisons: "91 % (86 to 95)". */
   public String withInterval(Estimate estimate) {
-    return withFigures("verdict.brief.", estimate);
+    return marked(estimate, withFigures("verdict.brief.", estimate));
   }
 
   public String score(Estimate estimate) {
-    return withFigures("verdict.bar.", estimate);
+    return marked(estimate, withFigures("verdict.bar.", estimate));
+  }
+
+  private String marked(Estimate estimate, String figure) {
+    return estimate.holds() ? figure : sentences.get("verdict.figure.void", figure);
+  }
+
+  /** Says why the estimate does not hold, or which test items it does not count. */
+  public Optional<String> caveat(Estimate estimate) {
+    return Optional.ofNullable(estimate.caveat())
+        .map(caveat -> sentences.get("verdict.caveat." + caveat.name()));
   }
 
   /** Words a rounded figure of a metric: "91 % right" or "off by 12,400". */
@@ -68,8 +79,13 @@ public record VerdictSentences(Sentences sentences) {
         "verdict.bar." + metric.word(), RoundedEstimate.text(figure, sentences.locale()));
   }
 
-  /** Returns a sentence such as "Expect about 91 % right (86 to 95)." */
+  /** Returns a sentence such as "Expect about 91 % right (86 to 95).", after its caveat. */
   public String expectation(Estimate estimate) {
+    return caveat(estimate).map(text -> text + " ").orElse("") + promise(estimate);
+  }
+
+  /** Returns the {@link #expectation} without its caveat. */
+  public String promise(Estimate estimate) {
     DetectionRates boxes = estimate.boxes();
     if (boxes != null) {
       return sentences.get("verdict.boxes", boxes.found(), boxes.objects(), boxes.invented());
@@ -197,7 +213,8 @@ public record VerdictSentences(Sentences sentences) {
             rare ->
                 rare.threshold() == null
                     ? sentences.get("verdict.figure.rare", Math.round(100 * rare.recall()))
-                    : sentences.get("verdict.figure.missed"));
+                    : sentences.get("verdict.figure.missed"))
+        .map(figure -> marked(estimate, figure));
   }
 
   /** What a comparison adds to the figure that ranks a run: "; finds 70 % of cases", or nothing. */

@@ -23,6 +23,7 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
   private static final int HARMLESS = 100;
 
   private static final int FEW = 2;
+  private static final int MIN_STANDARD_ERRORS = 3;
 
   /** Rows that are equal by chance stay together if no group exceeds one in this many rows. */
   private static final int LARGE = 20;
@@ -33,13 +34,26 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
     if (Groups.areSingle(equal.groups())) {
       return new EqualRows(equal.groups(), false, List.of());
     }
-    boolean copies = !ChanceDuplicates.explains(RowSample.of(pool, inputs, row -> true));
+    boolean copies =
+        !ChanceDuplicates.explains(RowSample.of(pool, inputs, row -> true))
+            || hasCopiedTest(pool, equal.groups());
     ImportNote note = equal.noteFor(choice.holdOut());
     boolean together = note == ImportNote.EQUAL_ITEMS && (copies || areExceptions(equal.groups()));
     return new EqualRows(
         together ? equal.groups() : Groups.single(pool.size()),
         copies,
         copies ? equal.warnings(note, rows -> Math.max(FEW, rows / HARMLESS)) : List.of());
+  }
+
+  /** A new row equals a training row about as often as a training row equals another one. */
+  private static boolean hasCopiedTest(StagedPool pool, int[] groups) {
+    int learned = pool.firstTest();
+    int tested = pool.size() - learned;
+    int[] sizes = Groups.sizes(Arrays.copyOf(groups, learned));
+    double usual = 1 - (double) Arrays.stream(sizes).filter(size -> size == 1).count() / learned;
+    long known = Arrays.stream(groups).skip(learned).filter(first -> first < learned).count();
+    double variance = usual * (1 - usual) * tested * (1 + 2.0 * tested / learned);
+    return known - usual * tested > MIN_STANDARD_ERRORS * Math.sqrt(variance);
   }
 
   /** Where most rows repeat by chance, new rows will, too; so the test must have such rows. */

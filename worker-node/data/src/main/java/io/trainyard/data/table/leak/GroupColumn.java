@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnPreviews;
 import io.trainyard.data.table.column.IdName;
@@ -15,16 +16,18 @@ import io.trainyard.data.table.file.Row;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The column whose equal cells keep rows in one split.
+ * The columns whose equal cells keep rows in one split.
  *
- * @param column null if no column does
+ * @param key empty if no column does
+ * @param id the column among them that only names the groups, if there is one
  * @param warnings about repeated ids that the user has not decided on
  */
-record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
-  static final GroupColumn NONE = new GroupColumn(null, List.of());
+record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWarning> warnings) {
+  static final GroupColumn NONE = new GroupColumn(List.of(), null, List.of());
 
   private static final int MAX_CANDIDATES = 6;
 
@@ -32,25 +35,47 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
   static GroupColumn of(TableScan table) throws IOException {
     String asked = table.options().group();
     if (asked != null) {
-      return asked.equals(UploadOptions.NO_GROUP)
-          ? NONE
-          : new GroupColumn(named(table, asked), List.of());
+      return asked.equals(UploadOptions.NO_GROUP) ? NONE : ofId(named(table, asked), List.of());
     }
-    return table.options().split() != null
-        ? NONE
-        : read(table).stream()
+    if (table.options().split() != null) {
+      return NONE;
+    }
+    GroupColumn ids =
+        read(table).stream()
             .filter(candidate -> candidate.ids().certainty() != RepeatedIds.Certainty.NONE)
+            .filter(candidate -> !candidate.isStanding())
             .min(Comparator.comparing(candidate -> candidate.ids().certainty()))
             .map(candidate -> detected(table, candidate.column(), candidate.ids()))
             .orElse(NONE);
+    List<TableColumn> key = ids.key().isEmpty() ? Individuals.keyOf(table) : List.of();
+    return key.isEmpty() ? ids : ofIndividuals(key);
   }
 
-  /** The columns without this one as an input, because new rows have other ids. */
+  private static GroupColumn ofId(TableColumn column, List<DataWarning> warnings) {
+    return new GroupColumn(List.of(column), column, warnings);
+  }
+
+  /** A number that tells individuals apart may be their income, so it stays an input. */
+  private static GroupColumn ofIndividuals(List<TableColumn> key) {
+    List<DataWarning> note =
+        List.of(
+            DataWarning.of(
+                ImportNote.ROWS_GROUPED, Map.of("group", UploadOptions.NO_GROUP), names(key)));
+    return key.size() == 1 && key.get(0).use() == ColumnUse.CATEGORY
+        ? ofId(key.get(0), note)
+        : new GroupColumn(key, null, note);
+  }
+
+  static String names(List<TableColumn> key) {
+    return String.join(", ", key.stream().map(column -> Words.printable(column.name())).toList());
+  }
+
+  /** The columns without the id as an input, because new rows have other ids. */
   List<TableColumn> leftOutOf(TableScan table) {
     return table.columns().stream()
         .map(
             candidate ->
-                candidate.equals(column) && isDispensable(table, candidate)
+                candidate.equals(id) && isDispensable(table, candidate)
                     ? leftOut(candidate)
                     : candidate)
         .toList();
@@ -112,13 +137,19 @@ record GroupColumn(@Nullable TableColumn column, List<DataWarning> warnings) {
               table.rowCount(),
               RepeatedIds.MIN_IDS));
     }
+
+    /** New rows have the same shops and products, so it is no leak that these hint at the label. */
+    boolean isStanding() {
+      return ids.certainty() == RepeatedIds.Certainty.PERHAPS
+          && CodeDetection.namesPlacesOrProducts(column);
+    }
   }
 
   private static GroupColumn detected(TableScan table, TableColumn column, RepeatedIds ids) {
     boolean grouped =
         ids.certainty() != RepeatedIds.Certainty.PERHAPS
             && (!column.isInput() || isDispensable(table, column));
-    return new GroupColumn(
-        grouped ? column : null, List.of(ids.warning(grouped, TableScan.inCommand(column))));
+    List<DataWarning> warnings = List.of(ids.warning(grouped, TableScan.inCommand(column)));
+    return grouped ? ofId(column, warnings) : new GroupColumn(List.of(), null, warnings);
   }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class RowRecorder {
   private final TableLayout layout;
   private final List<TableColumn> kept;
-  private final @Nullable TableColumn group;
+  private final List<TableColumn> group;
   private final @Nullable TimeColumn time;
   private final LongStream.Builder ids = LongStream.builder();
   private final DoubleStream.Builder times = DoubleStream.builder();
@@ -28,7 +28,7 @@ final class RowRecorder {
   RowRecorder(
       TableLayout layout,
       List<TableColumn> columns,
-      @Nullable TableColumn group,
+      List<TableColumn> group,
       @Nullable TimeColumn time) {
     this.layout = layout;
     this.group = group;
@@ -50,7 +50,7 @@ final class RowRecorder {
   /** Returns a recorder for the rows of the table, or of a test table that may lack columns. */
   Function<Row, ItemOrigin> in(TableLayout other, String file) {
     int[] cells = find(kept, other);
-    int idAt = group == null ? -1 : find(List.of(group), other)[0];
+    int[] idAt = find(group, other);
     int timeAt = time == null ? -1 : find(List.of(time.column()), other)[0];
     return row -> {
       if (++rows <= SplitChoice.MAX_COMPARED) {
@@ -73,9 +73,12 @@ final class RowRecorder {
         : times.build().toArray();
   }
 
-  private void note(Row row, int idAt, int timeAt) {
-    if (group != null) {
-      long key = RepeatedIds.key(cell(row, idAt));
+  private void note(Row row, int[] idAt, int timeAt) {
+    if (!group.isEmpty()) {
+      long key =
+          Arrays.stream(idAt)
+              .mapToLong(at -> RepeatedIds.key(cell(row, at)))
+              .reduce(0, (earlier, next) -> 31 * earlier + next);
       ids.add(key == 0 ? rows : key);
     }
     if (time != null) {

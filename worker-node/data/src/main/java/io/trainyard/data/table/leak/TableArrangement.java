@@ -35,37 +35,33 @@ import java.util.function.IntPredicate;
  */
 public final class TableArrangement {
   private static final int MIN_GROUPS = 3;
+  private static final int MIN_MOMENTS = 12;
 
   private final TableScan table;
   private final GroupColumn group;
   private final List<TableColumn> columns;
   private final boolean byTime;
+  private final Optional<TimeColumn> time;
   private final RowRecorder recorder;
   private final List<DataWarning> warnings = new ArrayList<>();
 
   /** Throws INVALID_DATASET if the options for groups and splits do not fit the table. */
-  public TableArrangement(TableScan table, boolean withTest) throws IOException {
+  public TableArrangement(TableScan table) throws IOException {
     this.table = table;
     this.byTime = table.options().split() == SplitKind.TIME;
     boolean compared = isCompared(table.rowCount());
     this.group = compared ? GroupColumn.of(table) : GroupColumn.NONE;
     // Within groups, any number that is the same for a whole group would look like a code.
     this.columns =
-        group.column() == null
-            ? UnnamedCodes.asCategories(table, warnings)
-            : group.leftOutOf(table);
-    boolean open = compared && !withTest && table.options().split() == null;
-    Optional<TimeColumn> time = byTime || open ? TimeColumn.of(table) : Optional.empty();
-    this.recorder =
-        new RowRecorder(table.layout(), columns, group.column(), byTime ? time.orElse(null) : null);
+        group.key().isEmpty() ? UnnamedCodes.asCategories(table, warnings) : group.leftOutOf(table);
+    this.time = compared ? TimeColumn.of(table) : Optional.empty();
+    this.recorder = new RowRecorder(table.layout(), columns, group.key(), time.orElse(null));
     warnings.addAll(group.warnings());
     if (byTime) {
       warnings.add(
           time.map(found -> Words.printable(found.column().name()))
               .map(name -> DataWarning.of(ImportNote.SPLIT_BY_COLUMN, Map.of(), name))
               .orElse(DataWarning.of(ImportNote.SPLIT_BY_ORDER, Map.of())));
-    } else {
-      time.flatMap(TimeColumn::warning).ifPresent(warnings::add);
     }
   }
 
@@ -93,10 +89,22 @@ public final class TableArrangement {
       warnOfColumns(pool, inputs, row -> true);
       return arrangement(pool, choice.oneByOne(), Optional.empty());
     }
-    int[] related = related(choice, inputs.size());
+    EqualRows equal = EqualRows.of(table, choice, inputs.size());
+    int[] related = related(pool, equal);
     // Rows of one group would show that any column determines the label.
     warnOfColumns(pool, inputs, row -> related[row] == row);
-    int[] groups = byTime ? moments(related, recorder.times()) : related;
+    double[] times = recorder.times();
+    if (!byTime && followsTime(pool, times, inputs.size())) {
+      boolean byChance = !equal.copies() && group.key().isEmpty();
+      int[] moments = moments(byChance ? Groups.single(pool.size()) : related, times);
+      SplitAssignment splits = choice.byTime(moments);
+      if (table.options().split() == null && suits(pool, moments, times, splits)) {
+        warnings.add(time.orElseThrow().note());
+        return arrangement(pool, splits, Optional.of(staging.keep(moments, true)));
+      }
+      warnings.add(time.orElseThrow().warning());
+    }
+    int[] groups = byTime ? moments(related, times) : related;
     SplitAssignment splits = byTime ? choice.byTime(groups) : choice.atRandom(groups);
     checkSplits(pool, groups, splits);
     boolean single = !byTime && Groups.areSingle(groups);
@@ -125,15 +133,54 @@ public final class TableArrangement {
     return byTime ? "split" : "group";
   }
 
-  private int[] related(SplitChoice choice, int inputs) throws IOException {
-    EqualRows equal = EqualRows.of(table, choice, inputs);
+  /** A given test set decides by itself: it is meant for later rows if it has only such rows. */
+  private boolean followsTime(StagedPool pool, double[] times, int inputs) throws IOException {
+    if (time.isEmpty() || !time.get().isOfEvents()) {
+      return false;
+    }
+    if (pool.hasTest()) {
+      double latest =
+          Arrays.stream(times, 0, pool.unsplit()).filter(Double::isFinite).max().orElse(Double.NaN);
+      return Arrays.stream(times, pool.firstTest(), pool.size()).allMatch(at -> at >= latest);
+    }
+    return time.get().isOrdered()
+        || LabelDrift.isIn(
+            RowSample.of(pool, inputs, row -> !Double.isNaN(times[row])),
+            times,
+            pool.numberLabel());
+  }
+
+  /**
+   * Nobody has asked for this split by time, so it must not cost a class or the folds. And groups
+   * that span all periods leave no later rows to test.
+   */
+  private static boolean suits(
+      StagedPool pool, int[] moments, double[] times, SplitAssignment splits) {
+    return new GroupMembers(Arrays.copyOf(moments, pool.unsplit())).groups().count() >= MIN_MOMENTS
+        && (pool.hasTest()
+            || (pool.balance(splits).onlyTested().isEmpty()
+                && quantile(times, splits, Split.TEST, 0.25)
+                    >= quantile(times, splits, Split.TRAINING, 0.9)));
+  }
+
+  private static double quantile(double[] times, SplitAssignment splits, Split split, double q) {
+    double[] sorted =
+        splits
+            .indices(split)
+            .mapToDouble(row -> times[(int) row])
+            .filter(Double::isFinite)
+            .sorted()
+            .toArray();
+    return sorted.length == 0 ? Double.NaN : sorted[(int) (q * sorted.length)];
+  }
+
+  private int[] related(StagedPool pool, EqualRows equal) throws IOException {
     warnings.addAll(equal.warnings());
-    TableColumn column = group.column();
-    if (column == null) {
-      return equal.copies() || !byTime ? equal.groups() : Groups.single(choice.pool().size());
+    if (group.key().isEmpty()) {
+      return equal.copies() || !byTime ? equal.groups() : Groups.single(pool.size());
     }
     int[] ids = recorder.groups();
-    Optional<DataWarning> tested = Groups.tested(choice.pool(), ids, column.name());
+    Optional<DataWarning> tested = Groups.tested(pool, ids, GroupColumn.names(group.key()));
     if (tested.isPresent()) {
       warnings.removeAll(group.warnings());
       warnings.add(tested.get());
@@ -166,7 +213,7 @@ public final class TableArrangement {
   }
 
   private void checkSplits(StagedPool pool, int[] groups, SplitAssignment splits) {
-    if (!byTime && group.column() == null) {
+    if (!byTime && group.key().isEmpty()) {
       return;
     }
     long different = new GroupMembers(Arrays.copyOf(groups, pool.unsplit())).groups().count();

@@ -31,6 +31,9 @@ final class TimeColumn {
 
   private static final Pattern TIMESTAMP_NAME = Pattern.compile("(?i).*(time|date|epoch).*|ts");
 
+  /** New rows do not have later dates of birth. */
+  private static final Pattern BIRTH = Pattern.compile("(?i).*(birth|born|geb|nacim|naiss).*|dob");
+
   private final TableColumn column;
   private final CellParser parser;
   private double earliest = Double.POSITIVE_INFINITY;
@@ -70,17 +73,25 @@ final class TimeColumn {
     return parser.parse(cell);
   }
 
-  /** Proposes a split by time if the rows are ordered. */
-  Optional<DataWarning> warning() {
-    return isOrdered()
-        ? Optional.of(
-            DataWarning.of(
-                ImportNote.ORDERED_IN_TIME,
-                Map.of("split", SplitKind.TIME.word()),
-                Words.printable(column.name()),
-                ValueText.of(forward > back ? earliest : latest, column.syntax()),
-                ValueText.of(forward > back ? latest : earliest, column.syntax())))
-        : Optional.empty();
+  boolean isOfEvents() {
+    return !BIRTH.matcher(column.name()).matches();
+  }
+
+  DataWarning note() {
+    return DataWarning.of(
+        ImportNote.TESTED_ON_LATEST,
+        Map.of("split", SplitKind.RANDOM.word()),
+        Words.printable(column.name()));
+  }
+
+  /** Proposes a split by time. */
+  DataWarning warning() {
+    return DataWarning.of(
+        ImportNote.ORDERED_IN_TIME,
+        Map.of("split", SplitKind.TIME.word()),
+        Words.printable(column.name()),
+        ValueText.of(isOrdered() && back > forward ? latest : earliest, column.syntax()),
+        ValueText.of(isOrdered() && back > forward ? earliest : latest, column.syntax()));
   }
 
   private static boolean hasDates(TableColumn column) {
@@ -111,7 +122,7 @@ final class TimeColumn {
     return earliest < latest && (hasDates(column) || earliest >= FIRST_TIMESTAMP);
   }
 
-  private boolean isOrdered() {
+  boolean isOrdered() {
     return forward + back >= MIN_STEPS && RARE * Math.min(forward, back) <= forward + back;
   }
 }

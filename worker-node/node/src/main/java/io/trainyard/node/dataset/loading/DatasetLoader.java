@@ -1,7 +1,6 @@
 package io.trainyard.node.dataset.loading;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;
@@ -15,7 +14,6 @@ import io.trainyard.data.item.TemporaryFolder;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.ItemMetadata;
-import io.trainyard.node.dataset.NoteCodes;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.service.NotFound;
 import io.trainyard.store.NamedThreads;
@@ -26,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -192,14 +189,10 @@ public final class DatasetLoader implements AutoCloseable {
     }
   }
 
-  /** Returns how many rows the import left out because their label was no number. Blocking. */
-  public long rowsWithoutNumber(String id) {
-    List<String> warnings =
-        NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> catalog.find(id).warnings())
-            .orElse(List.of());
-    return NoteCodes.find(Set.of(ImportNote.ROWS_WITHOUT_NUMBER), warnings).stream()
-        .mapToLong(note -> (Long) note.values().get(1))
-        .sum();
+  /** Returns the warnings of a dataset's import; none if the dataset has been removed. */
+  public List<String> warnings(String id) {
+    return NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> catalog.find(id).warnings())
+        .orElse(List.of());
   }
 
   @Override

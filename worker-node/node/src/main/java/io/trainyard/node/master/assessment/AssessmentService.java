@@ -21,6 +21,7 @@ import io.trainyard.engine.assessment.ThresholdedAssessment;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.cache.StoredFiles;
+import io.trainyard.node.dataset.DatasetFlaws;
 import io.trainyard.node.dataset.ItemIndex;
 import io.trainyard.node.dataset.NoteCodes;
 import io.trainyard.node.dataset.version.VersionChain;
@@ -176,9 +177,15 @@ public final class AssessmentService implements Assessments {
     Assessment stored =
         ModelFile.readAssessment(file, Assessment.class)
             .orElseGet(() -> Assessment.of(result, provenance.labels()));
-    Optional<Finding> leak =
+    List<String> notes =
         NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> warnings.apply(provenance.datasetId()))
-            .flatMap(AssessmentService::leakFinding);
+            .orElse(List.of());
+    if (stored.estimate() != null && stored.estimate().caveat() == null) {
+      // Versions up to 0.7.0 stored no caveat, and counted all test items.
+      stored =
+          stored.withCaveat(new DatasetFlaws(provenance.synthetic(), notes).leaks().caveat(false));
+    }
+    Optional<Finding> leak = leakFinding(notes);
     List<Finding> findings = Stream.concat(leak.stream(), result.findings().stream()).toList();
     return new Stored(result, provenance.datasetId(), stored.withFindings(findings));
   }

@@ -1,7 +1,6 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
@@ -16,6 +15,7 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.choice.TrainingData;
+import io.trainyard.node.dataset.DatasetFlaws;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.embedding.CopiedEmbeddingRows;
@@ -217,13 +217,10 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private DatasetLabels labels(Prepared prepared, TrainingJob baseJob) {
-    boolean isRegression = !LabelType.of(prepared.manifest()).kind().hasClasses();
-    return new DatasetLabels(
-        baseJob,
-        isRegression
-            ? control.retryUntilStop(
-                () -> resources.data().rowsWithoutNumber(attemptSpec.datasetId()))
-            : 0);
+    List<String> warnings =
+        control.retryUntilStop(() -> resources.data().warnings(attemptSpec.datasetId()));
+    DatasetFlaws flaws = new DatasetFlaws(prepared.manifest().synthetic(), warnings);
+    return new DatasetLabels(baseJob, flaws.rowsWithoutNumber(), flaws.leaks());
   }
 
   /** What an attempt trains, and the state from which it starts. */

@@ -3,8 +3,10 @@ package io.trainyard.node.worker.training;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Caveat;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
+import io.trainyard.engine.assessment.KnownLeaks;
 import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
@@ -64,12 +66,16 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
       throws IOException {
     long start = System.nanoTime();
     ModelProvenance provenance = candidate.model().provenance();
-    TrainingOutcome.Finished finished = candidate.finished();
+    KnownLeaks leaks = assessor.labels().leaks();
+    Optional<TrainingOutcome.Finished> honest =
+        leaks.withoutLearnedItems(candidate.job(), candidate.finished());
+    TrainingOutcome.Finished finished = honest.orElse(candidate.finished());
+    Caveat caveat = leaks.caveat(honest.isPresent());
     ModelAssessor.Assessed assessed =
         assessor.assess(candidate.model(), candidate.job(), finished, control);
     boolean backtested = provenance.kind().wholeTablePredictor().isPresent();
     double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS_PER_SECOND : 0;
-    Optional<Assessment> assessment = assessed.assessment();
+    Optional<Assessment> assessment = assessed.assessment().map(found -> found.withCaveat(caveat));
     TrainedModel modelWithAssessment =
         assessment
             .map(found -> ModelAssessor.attach(assessed.model(), found))
@@ -98,7 +104,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
                 candidate.choiceSeconds() + backtestSeconds,
                 saveSeconds - backtestSeconds));
     Assessment baseAssessment =
-        assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
+        assessment.orElseGet(() -> Assessment.of(result, provenance.labels()).withCaveat(caveat));
     Assessment marked =
         MissingEncoderFinding.mark(candidate.completion().apply(baseAssessment), attemptSpec);
     return result

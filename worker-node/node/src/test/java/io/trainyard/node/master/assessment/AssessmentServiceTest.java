@@ -102,6 +102,16 @@ class AssessmentServiceTest {
   }
 
   @Test
+  void theVerdictOfAnOlderModelThatWasTestedOnItsTrainingItemsDoesNotHold(@TempDir Path folder)
+      throws IOException {
+    warnings =
+        () -> List.of(ImportNote.EQUAL_ITEMS_TESTED.sentence(300, 300, "a.csv:2", "a.csv:2"));
+
+    assertThat(assessed(folder, AssessmentServiceTest::named).assessment("run", 0, 0).verdict())
+        .startsWith("This verdict does not hold for new items");
+  }
+
+  @Test
   void aPageOfEachListGetsItsItems(@TempDir Path folder) throws IOException {
     Assessment assessment = assessed(folder, AssessmentServiceTest::named).assessment("run", 2, 1);
 

@@ -11,6 +11,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.DatasetLabels;
+import io.trainyard.engine.assessment.KnownLeaks;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.diagnosis.Diagnosis;
@@ -132,7 +133,7 @@ public final class LargeNetworkMain implements TrainingListener {
                 file -> folder,
                 DataChanges.NONE,
                 KnownPredictions.NONE,
-                new DatasetLabels(job, 0)))
+                new DatasetLabels(job, 0, KnownLeaks.NONE)))
         .save(
             new AttemptSpec(
                 "run",
