@@ -147,7 +147,7 @@ record RunKeyFigures(
         .map(
             estimate ->
                 new KeyFigure(
-                    scores.get("expected"),
+                    words.verdict().marked(estimate, scores.get("expected")),
                     words.value(estimate),
                     LabelPresenters.of(LabelType.kindOf(estimate.score().metric()))
                         .reference(texts, estimate)))

@@ -63,7 +63,8 @@ public record VerdictSentences(Sentences sentences) {
     return marked(estimate, withFigures("verdict.bar.", estimate));
   }
 
-  private String marked(Estimate estimate, String figure) {
+  /** Puts "does not hold" before a figure or its title, if that is so. */
+  public String marked(Estimate estimate, String figure) {
     return estimate.holds() ? figure : sentences.get("verdict.figure.void", figure);
   }
 
