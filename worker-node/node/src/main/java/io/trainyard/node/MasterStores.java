@@ -3,6 +3,7 @@ package io.trainyard.node;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.engine.encoder.Chronos;
@@ -13,6 +14,7 @@ import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.MnistFinder;
+import io.trainyard.node.dataset.StoredItems;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.version.VersionChain;
@@ -37,6 +39,7 @@ import io.trainyard.node.recovery.RecoveryService;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.ClusterImportExport;
+import io.trainyard.node.service.NotFound;
 import io.trainyard.node.service.Recovery;
 import io.trainyard.node.team.Actions;
 import io.trainyard.node.team.People;
@@ -309,8 +312,18 @@ final class MasterStores {
         shared.journal(),
         files,
         shared.blobs()::release,
-        new StoredModelOnnxWriter(files, new ModelPreparations(catalog::manifest)::of, weights()),
+        new StoredModelOnnxWriter(
+            files, new ModelPreparations(catalog::manifest)::of, weights(), this::itemsOf),
         assessments::estimateAt);
+  }
+
+  private Optional<StoredItems> itemsOf(String dataset) {
+    return NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> catalog.manifest(dataset))
+        .map(
+            manifest ->
+                new StoredItems(
+                    manifest,
+                    blob -> Checksums.toArray(shared.blobs().readRaw(blob).orElseThrow())));
   }
 
   MasterHistory history(TelemetryArchiver archiver) {

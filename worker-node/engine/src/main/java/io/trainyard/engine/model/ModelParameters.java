@@ -25,6 +25,10 @@ public record ModelParameters(
     @Nullable Double threshold,
     @Nullable Sums sums) {
 
+  public ModelParameters with(ModelProvenance other) {
+    return new ModelParameters(other, networks, trees, familiarity, threshold, sums);
+  }
+
   /** Sets the decision threshold of a binary classifier. Other models ignore it. */
   public ModelParameters withThreshold(@Nullable Double stored) {
     return new ModelParameters(

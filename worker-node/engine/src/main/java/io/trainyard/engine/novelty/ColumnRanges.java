@@ -1,5 +1,6 @@
 package io.trainyard.engine.novelty;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.InputColumn.NumberInput;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ranges that the columns of a table had in the training, as a network receives them. A
@@ -24,9 +26,13 @@ import java.util.stream.LongStream;
  *     are expected
  * @param highest the maximum of each column
  * @param slack how far a number may be outside its range, as a multiple of the range's width
+ * @param rareFeatures the positions in an item of the categories that fewer than three rows had;
+ *     null without categories, and in the models of 0.7.0 and earlier
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 @SuppressWarnings("ArrayRecordComponent") // It can be large, and is never compared.
-public record ColumnRanges(float[] lowest, float[] highest, float slack) {
+public record ColumnRanges(
+    float[] lowest, float[] highest, float slack, @Nullable List<Integer> rareFeatures) {
 
   private static final int MAX_NAMED_CELLS = 3;
 

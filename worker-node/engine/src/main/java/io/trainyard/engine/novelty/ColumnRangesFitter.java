@@ -77,7 +77,13 @@ public final class ColumnRangesFitter {
       highest[column] = highs.get(column).first;
       offset += input.size();
     }
-    return new ColumnRanges(lowest, highest, slack());
+    return new ColumnRanges(
+        lowest, highest, slack(), RareCategories.anyIn(inputs) ? rareFeatures() : null);
+  }
+
+  /** Returns the positions in an item of the categories that too few rows have to be named. */
+  public List<Integer> rareFeatures() {
+    return RareCategories.among(inputs, oneHotCounts);
   }
 
   /**

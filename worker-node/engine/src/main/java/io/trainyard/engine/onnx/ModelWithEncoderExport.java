@@ -38,7 +38,9 @@ public final class ModelWithEncoderExport {
   public static void write(
       Path modelFile, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {
-    ModelProvenance provenance = ModelFile.check(modelFile);
+    ModelProvenance stored = ModelFile.check(modelFile);
+    ModelProvenance provenance =
+        stored.preparation() == null ? stored : stored.withPreparation(preparation);
     OnnxInputs inputs = ModelKinds.export(provenance, preparation).onnx();
     ModelProto encoder =
         OnnxConverter.encoder(provenance, inputs, weights.with(ModelFile.readAdapters(modelFile)));

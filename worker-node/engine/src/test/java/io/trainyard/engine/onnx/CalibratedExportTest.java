@@ -103,7 +103,8 @@ class CalibratedExportTest {
     float[] answer = table.model().predict(List.of(row("blue", 4)))[0];
     int unlikely = answer[1] < 0.5 ? 1 : 0;
     NoveltyDetector narrow =
-        new NoveltyDetector(new ColumnRanges(new float[] {1, 1}, new float[] {1, 2}, 0), null);
+        new NoveltyDetector(
+            new ColumnRanges(new float[] {1, 1}, new float[] {1, 2}, 0, null), null);
     ModelParameters stored =
         new ModelParameters(
             table.model().provenance(),

@@ -90,7 +90,8 @@ class EncodedExportTest {
     }
     NoveltyDetector test =
         new NoveltyDetector(
-            new ColumnRanges(new float[] {-1}, new float[] {1}, 0), new Prototypes(words, own, 1));
+            new ColumnRanges(new float[] {-1}, new float[] {1}, 0, null),
+            new Prototypes(words, own, 1));
     EncodedSample sample =
         new EncodedSample(plain.model().with(test), plain.preparation(), plain.item(), List.of());
 

@@ -40,6 +40,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -307,7 +308,8 @@ class DerivedRunsTest {
             new StoredModelOnnxWriter(
                 (id, out) -> false,
                 model -> new PicturePreparation(Fit.PAD),
-                file -> Path.of(file.name())),
+                file -> Path.of(file.name()),
+                id -> Optional.empty()),
             (run, threshold) -> null);
 
     assertThatThrownBy(() -> models.remove("m"))

@@ -10,12 +10,14 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.novelty.RareCategories;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The ONNX inputs for a row: its columns, and its texts if it has any. */
 record TableInputs(TablePreparation table, Optional<TextInputs> texts) implements OnnxInputs {
@@ -36,8 +38,18 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
             .with("cells", ExampleRowCode.pairs(filled))
             .with("oldestRuntime", hasParts() ? "1.18" : "1.16")
             .with("hasColumns", !table.inputs().isEmpty())
+            .withOptional("rareColumns", rareColumns())
             .with("hasTexts", texts.isPresent());
     return texts.map(inputs -> inputs.addTo(columns)).orElse(columns);
+  }
+
+  private @Nullable String rareColumns() {
+    List<String> names =
+        ColumnInputs.only(CategoryInput.class, table)
+            .filter(column -> column.values().stream().anyMatch(RareCategories::isPlaceholder))
+            .map(column -> Templates.cell(column.name()))
+            .toList();
+    return names.isEmpty() ? null : String.join(", ", names);
   }
 
   private boolean hasParts() {
@@ -75,8 +87,12 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
       String intro = items.isEmpty() ? "" : "a list with \\|, ; or , between its items: ";
       return intro
           + (items.isEmpty() ? category.words() : items)
-              .stream().limit(MAX_WORDS).map(Templates::cell).collect(Collectors.joining(", "))
-          + ", or another text";
+              .stream()
+                  .filter(word -> !RareCategories.isPlaceholder(word))
+                  .limit(MAX_WORDS)
+                  .map(word -> Templates.cell(word) + ", ")
+                  .collect(Collectors.joining())
+          + "or another text";
     }
     return switch (((NumberInput) column).syntax()) {
       case DECIMAL_POINT, DECIMAL_COMMA -> "a number" + TableExport.zeros((NumberInput) column);

@@ -41,6 +41,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The last log lines of runs that reached the retry limit, and steering. */
@@ -73,7 +74,8 @@ class RunServiceTest {
             new StoredModelOnnxWriter(
                 (id, out) -> false,
                 model -> new PicturePreparation(Fit.PAD),
-                file -> Path.of(file.name())),
+                file -> Path.of(file.name()),
+                id -> Optional.empty()),
             (run, threshold) -> null),
         new NetworkFinder(new InMemoryDatasets(), (id, out) -> false),
         new ScriptTracker(journal, new InMemoryTelemetry(), Clock.systemUTC()));

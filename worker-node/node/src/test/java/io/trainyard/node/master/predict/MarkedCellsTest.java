@@ -220,6 +220,7 @@ class MarkedCellsTest {
         model -> Objects.requireNonNull(model.preparation()),
         file -> {
           throw new AssertionError("the models have no encoder");
-        });
+        },
+        id -> Optional.empty());
   }
 }

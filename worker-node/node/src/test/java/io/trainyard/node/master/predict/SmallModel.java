@@ -37,12 +37,12 @@ public final class SmallModel {
     return file(seed, List.of(4, 4));
   }
 
-  static byte[] file(long seed, List<Integer> itemShape) throws IOException {
+  public static byte[] file(long seed, List<Integer> itemShape) throws IOException {
     return file(seed, itemShape, null);
   }
 
   /** A model whose file says how its items are made. */
-  static byte[] file(long seed, List<Integer> itemShape, @Nullable Preparation preparation)
+  public static byte[] file(long seed, List<Integer> itemShape, @Nullable Preparation preparation)
       throws IOException {
     ModelProvenance provenance = provenance(seed, itemShape, preparation);
     Network network = Network.initialise(provenance.layout(), provenance.hyperparameters());

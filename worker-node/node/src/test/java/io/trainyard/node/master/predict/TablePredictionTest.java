@@ -218,7 +218,7 @@ class TablePredictionTest {
   }
 
   private void storeWithSafeguards() throws IOException {
-    ColumnRanges ranges = new ColumnRanges(new float[] {1, -2.5f}, new float[] {1, 5}, 0.25f);
+    ColumnRanges ranges = new ColumnRanges(new float[] {1, -2.5f}, new float[] {1, 5}, 0.25f, null);
     store(SmallModel.ofTwoClasses(PASSENGERS, new NoveltyDetector(ranges, null)));
   }
 
