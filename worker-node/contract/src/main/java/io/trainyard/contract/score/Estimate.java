@@ -209,7 +209,10 @@ public record Estimate(
             span,
             cautious.tags,
             new ChangedScore(value, low, high, baseline),
-            /* rare= */ null)
+            /* rare= */ null,
+            /* sums= */ null,
+            /* atThreshold= */ null,
+            cautious.boxes)
         : this;
   }
 
@@ -227,7 +230,12 @@ public record Estimate(
             rmse,
             r2,
             span,
-            tags);
+            tags,
+            null,
+            null,
+            null,
+            null,
+            boxes);
   }
 
   public Estimate withSpan(ForecastSpan forecast) {

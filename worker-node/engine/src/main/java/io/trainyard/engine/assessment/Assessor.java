@@ -40,7 +40,7 @@ public final class Assessor {
   public static Optional<Result> assess(
       FinishedTraining training, Diagnosis diagnosis, DataChanges changes) throws IOException {
     if (training.job().layout().target().perItem().isEmpty()) {
-      return new DetectorAssessor(training, diagnosis).assess();
+      return new DetectorAssessor(training, diagnosis, changes).assess();
     }
     ItemPredictor predictor = new ItemPredictor(training);
     Scorer scorer = training.scorer();

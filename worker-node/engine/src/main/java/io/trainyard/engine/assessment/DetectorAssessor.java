@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Assesses a detector. Its mAP ranks the boxes of all pictures together and is no mean over items,
  * so it has no {@link io.trainyard.engine.targets.Scorer}.
  */
-record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
+record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis, DataChanges changes) {
   /** A model with this mAP50 needs no general advice. */
   private static final double GOOD_MAP50 = 0.9;
 
@@ -48,11 +48,25 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
     for (Split split : List.of(Split.TEST, Split.VALIDATION)) {
       List<HeldOutPrediction> items =
           training.heldOut().stream().filter(item -> item.split() == split).toList();
-      if (items.stream().anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty())) {
+      if (haveObjects(items)) {
         return Optional.of(assess(items));
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean haveObjects(List<HeldOutPrediction> items) {
+    return items.stream().anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty());
+  }
+
+  /** Boxes that were copied from a model, and pictures that were left out, prove no gain. */
+  private Estimate cautious(Estimate newest, List<HeldOutPrediction> test, double threshold) {
+    List<HeldOutPrediction> original = changes.withFirstBoxes(test, training.job().groups());
+    return changes.isEmpty() || !haveObjects(original)
+        ? newest
+        : newest.limitedTo(
+            new DetectorScores(original, training.provenance().labels(), threshold)
+                .estimate(training::groupOf));
   }
 
   private Assessor.Result assess(List<HeldOutPrediction> test) throws IOException {
@@ -63,7 +77,7 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
     training.cancelCheck().run();
     Assessment assessment =
         new Assessment(
-            estimate,
+            cautious(estimate, test, threshold),
             findings(scores, estimate).limit(Finding.MAX_PER_RUN).toList(),
             scores.classes(),
             /* curve= */ null,

@@ -139,6 +139,7 @@ public record VerdictSentences(Sentences sentences) {
 
   /** Words the score of the baseline, and what else a reader of the figure must know. */
   public String baseline(Estimate estimate) {
+    String changed = estimate.changed() == null ? "" : " " + sentences.get("verdict.changed");
     DetectionRates boxes = estimate.boxes();
     if (boxes != null) {
       // Guessing finds no objects, so the average precisions take its place.
@@ -147,14 +148,12 @@ public record VerdictSentences(Sentences sentences) {
               .setScale(estimate.rounded().value().scale(), RoundingMode.HALF_UP);
       return rates(boxes)
           + " "
-          + fill(
-              "verdict.expect.map50", estimate, RoundedEstimate.text(strict, sentences.locale()));
+          + fill("verdict.expect.map50", estimate, RoundedEstimate.text(strict, sentences.locale()))
+          + changed;
     }
     Sums sums = estimate.sums();
     String about = sums == null ? "" : " " + new SumsSentences(sentences).of(sums);
-    return guessing(estimate)
-        + about
-        + (estimate.changed() == null ? "" : " " + sentences.get("verdict.changed"));
+    return guessing(estimate) + about + changed;
   }
 
   private String guessing(Estimate estimate) {

@@ -2,6 +2,8 @@ package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.NamedBoxes;
+import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.DataChanges;
@@ -56,8 +58,7 @@ public final class OriginalLabels {
    */
   public DataChanges changes(@Nullable Estimate earlier, Runnable step) {
     FoldBasis basis = now.items().basis();
-    // The verdict of a detector rests on the present boxes.
-    if (basis == null || texts.kind().hasBoxes()) {
+    if (basis == null) {
       return DataChanges.NONE;
     }
     Map<Integer, double[]> labels = new HashMap<>();
@@ -92,6 +93,12 @@ public final class OriginalLabels {
       return Optional.of(UNKNOWN);
     }
     String label = oldest.label(position);
+    if (texts.kind().hasBoxes()) {
+      PictureBoxes boxes =
+          NamedBoxes.parse(label).numbered(name -> indices.getOrDefault(names.get(name), -1));
+      return Optional.of(
+          boxes.toLabel(PictureBoxes.valuesFor(boxes.boxes().size() + boxes.crowds().size())));
+    }
     if (texts.kind().hasClasses()) {
       List<String> kept =
           texts.classes(label).stream().map(names::get).filter(Objects::nonNull).toList();
