@@ -219,8 +219,9 @@ public final class RunsClient {
    * Saves the report of a run that has succeeded: one HTML file, which contains items of the data.
    * The target is created or replaced only if the download is complete.
    */
-  public void downloadReport(String runId, Path target) {
-    Call call = Call.of(Route.RUN_REPORT, runId).within(REPORT);
+  public void downloadReport(String runId, Path target, boolean withIds) {
+    Call call =
+        Call.of(Route.RUN_REPORT, runId).query("withIds", withIds ? "true" : null).within(REPORT);
     new FileDownload(calls, call, (file, hash) -> {}, TransferProgress.NONE).saveTo(target);
   }
 

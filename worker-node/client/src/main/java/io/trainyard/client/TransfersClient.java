@@ -42,6 +42,7 @@ public final class TransfersClient {
             .query("model", what.models())
             .query("dataset", what.datasets())
             .query("withDatasets", what.withDatasets() ? "true" : null)
+            .query("withIds", what.withIds() ? "true" : null)
             .within(FIRST_BYTES);
     AtomicReference<@Nullable ExportIndex> index = new AtomicReference<>();
     new FileDownload(calls, call, (file, hash) -> index.set(index(file)), progress).saveTo(target);

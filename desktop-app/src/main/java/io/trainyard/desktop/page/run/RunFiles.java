@@ -44,7 +44,7 @@ record RunFiles(
   }
 
   void saveReport() {
-    save("html", (run, file) -> runs().downloadReport(run.runId(), file));
+    save("html", (run, file) -> runs().downloadReport(run.runId(), file, /* withIds= */ false));
   }
 
   void saveMetrics() {

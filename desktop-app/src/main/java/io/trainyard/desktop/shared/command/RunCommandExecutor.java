@@ -103,7 +103,7 @@ public final class RunCommandExecutor {
               over,
               texts.get("runs.exportTitle", runs.size(), RunTexts.name(first)),
               runs,
-              withDatasets -> files.export(runs, withDatasets, over));
+              what -> files.export(what, over));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.command;
 
+import io.trainyard.client.Export;
 import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -67,12 +68,16 @@ record RunDialogs(Translations texts) {
     dialog.show();
   }
 
-  /** Asks whether to include the datasets. */
-  void export(@Nullable Window over, String title, List<RunView> runs, Consumer<Boolean> then) {
+  /** Asks whether to include the datasets, and their ids and names. */
+  void export(@Nullable Window over, String title, List<RunView> runs, Consumer<Export> then) {
     boolean forecasts = runs.stream().anyMatch(EstimateTexts::isForecast);
     boolean scripts = RunCommandExecutor.areScripts(runs);
     CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
     Nodes.setShown(withDatasets, !scripts);
+    CheckBox withIds = new CheckBox(texts.get("runs.withIds"));
+    Nodes.setShown(withIds, !scripts);
+    withIds.disableProperty().bind(withDatasets.selectedProperty().not());
+    List<String> ids = runs.stream().map(RunView::runId).toList();
     Dialog<ButtonType> dialog = dialog(over, title, texts.get("runs.chooseFile"));
     dialog
         .getDialogPane()
@@ -82,8 +87,14 @@ record RunDialogs(Translations texts) {
                 LabelFactory.wrapped(
                     texts.get(scripts ? "script.exportText" : "runs.exportText"), "muted"),
                 ForecastNotices.historyWarning(texts, forecasts),
-                withDatasets));
-    show(dialog, () -> then.accept(withDatasets.isSelected()));
+                withDatasets,
+                withIds));
+    show(
+        dialog,
+        () ->
+            then.accept(
+                new Export(
+                    ids, List.of(), List.of(), withDatasets.isSelected(), withIds.isSelected())));
   }
 
   /** Asks for a new learning rate, a new number of epochs, or both. */

@@ -2,7 +2,6 @@ package io.trainyard.desktop.shared.command;
 
 import io.trainyard.client.Export;
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.FileChoosers;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Exports runs to a file and imports them from one. Use it on the JavaFX thread. */
 record RunImportExport(PageContext context, Translations texts) {
 
-  void export(List<RunView> runs, boolean withDatasets, @Nullable Window over) {
+  void export(Export what, @Nullable Window over) {
     String title = texts.get(RunCommand.EXPORT.key());
     FileChooser chooser = chooser(title);
     chooser.setInitialFileName("trainyard-export.zip");
@@ -27,8 +26,7 @@ record RunImportExport(PageContext context, Translations texts) {
       return;
     }
     Path destination = file.toPath();
-    List<String> ids = runs.stream().map(RunView::runId).toList();
-    Export what = new Export(ids, List.of(), List.of(), withDatasets);
+
     context.run(
         title,
         progress ->
@@ -41,7 +39,12 @@ record RunImportExport(PageContext context, Translations texts) {
                     (bytes, total) -> progress.report(TaskProgressReporter.UNKNOWN, "")),
         index ->
             context.succeeded(
-                texts.get("runs.exported", index.runs().size()), destination.toString()));
+                texts.get("runs.exported", index.runs().size()),
+                destination + omitted(index.omittedColumns())));
+  }
+
+  private String omitted(List<String> columns) {
+    return columns.isEmpty() ? "" : "\n" + texts.get("runs.omitted", String.join(", ", columns));
   }
 
   void importRuns(@Nullable Window over) {

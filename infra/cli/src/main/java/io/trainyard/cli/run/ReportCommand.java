@@ -24,6 +24,9 @@ public final class ReportCommand extends ClusterCommand {
   @Option(names = "--force")
   private boolean force;
 
+  @Option(names = "--with-ids")
+  private boolean withIds;
+
   public ReportCommand(CommandContext context) {
     super(context);
   }
@@ -35,7 +38,7 @@ public final class ReportCommand extends ClusterCommand {
     Path destination =
         output == null ? Path.of("report-" + id.replaceAll("[^\\w-]", "_") + ".html") : output;
     NewFileCheck.check(destination, force);
-    client.runs().downloadReport(id, destination);
+    client.runs().downloadReport(id, destination, withIds);
     String text =
         "The report was saved as %s (%s). It can contain items of the data."
             .formatted(destination, QuantityFormat.bytes(destination.toFile().length()));

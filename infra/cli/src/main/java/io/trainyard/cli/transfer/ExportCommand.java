@@ -12,6 +12,7 @@ import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.Export;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.transfer.ExportIndex;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -40,6 +41,9 @@ public final class ExportCommand extends ClusterCommand {
   @Option(names = "--with-datasets")
   private boolean withDatasets;
 
+  @Option(names = "--with-ids")
+  private boolean withIds;
+
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE")
@@ -62,7 +66,7 @@ public final class ExportCommand extends ClusterCommand {
     TrainyardClient client = context.client();
     List<String> named =
         models.stream().map(model -> ModelLookup.withoutLast(client, model)).toList();
-    Export what = new Export(RunLookup.ids(client, runs), named, datasets, withDatasets);
+    Export what = new Export(RunLookup.ids(client, runs), named, datasets, withDatasets, withIds);
     TerminalOutput terminal = context.terminal();
     ExportIndex index;
     try (TransferProgressLine line =
@@ -72,6 +76,11 @@ public final class ExportCommand extends ClusterCommand {
     String size = QuantityFormat.bytes(destination.toFile().length());
     String text = "Exported %s to %s (%s).".formatted(contents(index), destination, size);
     terminal.printResult(json, report(index, destination), List.of(text));
+    if (!index.omittedColumns().isEmpty()) {
+      terminal.notice(
+          "The file lacks the columns that no model uses: %s. To include them, add --with-ids."
+              .formatted(Words.some(index.omittedColumns(), 10)));
+    }
     HistoryNotice.print(
         terminal,
         client.models().list().models().stream()
@@ -85,6 +94,7 @@ public final class ExportCommand extends ClusterCommand {
     report.put("bytes", destination.toFile().length());
     report.put("runs", index.runs());
     report.put("datasets", index.datasets());
+    report.put("omittedColumns", index.omittedColumns());
     return report;
   }
 

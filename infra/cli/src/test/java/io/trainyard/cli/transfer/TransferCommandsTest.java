@@ -39,7 +39,8 @@ class TransferCommandsTest {
 
   private static byte[] zip(String entry) throws IOException {
     ExportIndex index =
-        new ExportIndex(1, "1", "there", Instant.EPOCH, List.of("r-1"), List.of("d"), List.of());
+        new ExportIndex(
+            1, "1", "there", Instant.EPOCH, List.of("r-1"), List.of("d"), List.of(), List.of());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       zip.putNextEntry(new ZipEntry(entry));

@@ -90,7 +90,7 @@ final class PeerBenchmark {
     Path file = Files.createTempFile("trainyard-bench-", ".zip");
     // Also after Ctrl+C.
     file.toFile().deleteOnExit();
-    Export content = new Export(List.of(), List.of(), List.of(dataset), false);
+    Export content = new Export(List.of(), List.of(), List.of(dataset), false, false);
     session.client().transfers().export(content, file, TransferProgress.NONE);
     return file;
   }

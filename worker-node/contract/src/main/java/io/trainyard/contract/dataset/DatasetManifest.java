@@ -251,6 +251,32 @@ public record DatasetManifest(
         person);
   }
 
+  public DatasetManifest with(StoredOrigins other, @Nullable StoredVersion history) {
+    return new DatasetManifest(
+        kind,
+        itemShape,
+        classes,
+        labels,
+        synthetic,
+        numbers,
+        features,
+        training,
+        validation,
+        test,
+        preparation,
+        groups,
+        other,
+        labelFloats,
+        testDrawn,
+        history,
+        submittedBy);
+  }
+
+  /** Returns the id of the dataset that this one equals but for ids and names; else null. */
+  public @Nullable String original() {
+    return origins == null ? null : origins.copyOf();
+  }
+
   /** The stored format of the numbers; bytes if {@code numbers} is null. */
   public NumberFormat numberFormat() {
     return numbers == null ? NumberFormat.BYTE : numbers;

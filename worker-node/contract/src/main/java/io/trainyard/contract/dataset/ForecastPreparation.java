@@ -67,6 +67,11 @@ public record ForecastPreparation(
   }
 
   @Override
+  public Preparation withNumberLabel(NumberLabel scale) {
+    throw new UnsupportedOperationException("a forecast has no versions");
+  }
+
+  @Override
   public <R> R match(Cases<R> cases) {
     return cases.forecast(this);
   }

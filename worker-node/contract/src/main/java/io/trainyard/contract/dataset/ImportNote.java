@@ -227,6 +227,8 @@ public enum ImportNote {
   ADDED_COPIES_DIFFER,
   ADDED_IN_PART,
   ADDED_LEFT_OUT,
+  ADDED_RELATED(Tone.INFORMS),
+  /** Only older masters say this. */
   ADDED_BEYOND_RANGE,
   ADDED_FAULTY,
   CHANGES_PRESENT,

@@ -121,6 +121,13 @@ public record ItemSample(
     return new ItemSample(label, null, values);
   }
 
+  public ItemSample withoutCells(List<String> columns) {
+    Map<String, String> kept = new LinkedHashMap<>(cells == null ? Map.of() : cells);
+    columns.forEach(kept::remove);
+    return new ItemSample(
+        label, png, values, texts, file, line, kept.isEmpty() ? null : kept, recording, wav, boxes);
+  }
+
   /** The PNG file of a picture; empty for a row. */
   public byte[] picture() {
     return png == null ? new byte[0] : Base64.getDecoder().decode(png);

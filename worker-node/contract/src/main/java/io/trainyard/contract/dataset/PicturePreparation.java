@@ -103,6 +103,11 @@ public record PicturePreparation(
   }
 
   @Override
+  public Preparation withNumberLabel(NumberLabel scale) {
+    return new PicturePreparation(fit, white, scale, tagLabel, table, style, boxLabel);
+  }
+
+  @Override
   public <R> R match(Cases<R> cases) {
     return cases.picture(this);
   }

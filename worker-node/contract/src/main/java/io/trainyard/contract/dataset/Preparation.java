@@ -51,6 +51,9 @@ public sealed interface Preparation
   /** Returns null unless the label is a number. */
   @Nullable NumberLabel numberLabel();
 
+  /** Returns this preparation with another scale for its label, which must be a number. */
+  Preparation withNumberLabel(NumberLabel scale);
+
   /** Returns null unless the label is tags. */
   default @Nullable TagLabel tagLabel() {
     return null;
@@ -92,6 +95,11 @@ public sealed interface Preparation
   }
 
   FolderUse folderUse();
+
+  /** Returns whether a column, whose cells a dataset keeps, is neither an input nor the label. */
+  default boolean leavesOut(String column) {
+    return false;
+  }
 
   /** Returns the text columns that are inputs. */
   default List<TextColumn> texts() {

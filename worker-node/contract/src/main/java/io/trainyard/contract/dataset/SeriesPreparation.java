@@ -75,6 +75,11 @@ public record SeriesPreparation(
   }
 
   @Override
+  public boolean leavesOut(String column) {
+    return column.equals(source.idColumn());
+  }
+
+  @Override
   public FolderUse folderUse() {
     return FolderUse.WHOLE;
   }
@@ -82,6 +87,11 @@ public record SeriesPreparation(
   @Override
   public Set<String> timeColumns() {
     return Set.of("from", "to");
+  }
+
+  @Override
+  public Preparation withNumberLabel(NumberLabel scale) {
+    return new SeriesPreparation(channels, steps, source, scale);
   }
 
   @Override

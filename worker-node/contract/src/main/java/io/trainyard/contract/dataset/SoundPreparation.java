@@ -64,6 +64,11 @@ public record SoundPreparation(
   }
 
   @Override
+  public Preparation withNumberLabel(NumberLabel scale) {
+    return new SoundPreparation(samples, scale, tagLabel);
+  }
+
+  @Override
   public <R> R match(Cases<R> cases) {
     return cases.sound(this);
   }

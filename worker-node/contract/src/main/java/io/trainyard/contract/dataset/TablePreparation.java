@@ -132,6 +132,11 @@ public record TablePreparation(
   }
 
   @Override
+  public boolean leavesOut(String column) {
+    return !column.equals(classColumn) && !learnedColumns().contains(column);
+  }
+
+  @Override
   public FolderUse folderUse() {
     return hasOnlyOneText() ? FolderUse.ITEM_FILES : FolderUse.NONE;
   }
@@ -153,6 +158,12 @@ public record TablePreparation(
         .filter(answered::contains)
         .distinct()
         .toList();
+  }
+
+  @Override
+  public Preparation withNumberLabel(NumberLabel scale) {
+    return new TablePreparation(
+        inputs, columns, header, classColumn, delimiter, texts, scale, tagLabel);
   }
 
   @Override

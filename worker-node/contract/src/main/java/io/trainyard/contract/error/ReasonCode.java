@@ -267,6 +267,7 @@ public enum ReasonCode {
   CHANGE_TOO_MANY_ITEMS,
   /** A dataset that is split by time takes no new items. */
   ADD_TO_SPLIT_BY_TIME,
+  ADD_TO_UNKNOWN_GROUPS,
   /** Another dataset has the name (name). */
   NAME_TAKEN,
   /** The preview of an upload was saved, discarded or has expired. */

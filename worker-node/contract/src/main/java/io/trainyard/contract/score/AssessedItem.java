@@ -42,6 +42,17 @@ public record AssessedItem(
     this(place, actual, predicted, probability, similar, null);
   }
 
+  public AssessedItem withoutCells(List<String> columns) {
+    ItemSample item = place.item() == null ? null : place.item().withoutCells(columns);
+    return new AssessedItem(
+        new Place(place.split(), place.index(), item),
+        actual,
+        predicted,
+        probability,
+        similar,
+        boxes);
+  }
+
   /**
    * An item of the model's dataset.
    *

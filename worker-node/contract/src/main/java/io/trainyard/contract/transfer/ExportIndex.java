@@ -1,5 +1,7 @@
 package io.trainyard.contract.transfer;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.trainyard.contract.run.EndedRun;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.List;
  * @param runs ids of the exported runs
  * @param datasets ids of the exported datasets
  * @param entries all other entries of the file
+ * @param omittedColumns the columns with ids and names whose cells the datasets lack in this file
  */
 public record ExportIndex(
     int format,
@@ -32,8 +35,9 @@ public record ExportIndex(
     Instant exportedAt,
     List<String> runs,
     List<String> datasets,
-    List<Entry> entries) {
-  public static final int FORMAT = 8;
+    List<Entry> entries,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> omittedColumns) {
+  public static final int FORMAT = 9;
   public static final String NAME = "trainyard.json";
 
   /** The folder of all runs; their files are in {@code blobs/}. */
@@ -45,6 +49,7 @@ public record ExportIndex(
     runs = List.copyOf(runs);
     datasets = List.copyOf(datasets);
     entries = List.copyOf(entries);
+    omittedColumns = List.copyOf(omittedColumns);
   }
 
   /** The name of the entry with a run's {@link EndedRun}. */

@@ -2,7 +2,6 @@ package io.trainyard.data.copies;
 
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.split.Groups;
-import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,13 +16,14 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Finds items that are far closer to each other than to the rest of their class (Lowe's ratio
  * test). Where all items look alike, none stands out like that. docs/decisions/0045-near-copies.md
  * has the reasons for the values.
  */
-record CopiesByContent(StagedPool pool, Sketcher sketcher) {
+record CopiesByContent(int size, IOFunction<Integer, ByteBuffer> content, Sketcher sketcher) {
   static final int MAX_COPIES = 20;
   private static final int CANDIDATES = 32;
 
@@ -50,12 +50,7 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
 
   /** Takes the items of each class, and returns groups as {@link Groups} describes them. */
   int[] groups(Collection<List<Integer>> classes) throws IOException {
-    Map<Integer, Copies> found = new HashMap<>();
-    for (List<Integer> items : classes) {
-      for (int from = 0; from < items.size(); from += MAX_ITEMS_AT_ONCE) {
-        search(items.subList(from, Math.min(items.size(), from + MAX_ITEMS_AT_ONCE)), found);
-      }
-    }
+    Map<Integer, Copies> found = search(classes);
     int[] likely = mutual(found, Copies::likely);
     int[] sizes = Groups.sizes(likely);
     ToLongFunction<List<Integer>> withCopy =
@@ -71,10 +66,26 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
     return beyondChance ? likely : mutual(found, Copies::certain);
   }
 
+  /** Also takes copies that may be alike by chance. */
+  int[] likelyGroups(Collection<List<Integer>> classes) throws IOException {
+    return mutual(search(classes), Copies::likely);
+  }
+
+  private Map<Integer, Copies> search(Collection<List<Integer>> classes) throws IOException {
+    Map<Integer, Copies> found = new HashMap<>();
+    for (List<Integer> items : classes) {
+      for (int from = 0; from < items.size(); from += MAX_ITEMS_AT_ONCE) {
+        search(items.subList(from, Math.min(items.size(), from + MAX_ITEMS_AT_ONCE)), found);
+      }
+    }
+    return found;
+  }
+
   private void search(List<Integer> items, Map<Integer, Copies> found) throws IOException {
     ComputeThreads threads = ComputeThreads.shared();
     List<float[]> sketches =
-        threads.mapUntilInterrupted(items, threads.limit(), item -> sketcher.sketch(read(item)));
+        threads.mapUntilInterrupted(
+            items, threads.limit(), item -> sketcher.sketch(content.apply(item)));
     NeighbourIndex index = new NeighbourIndex(sketcher, sketches);
     List<Copies> copies =
         threads.mapUntilInterrupted(
@@ -82,7 +93,7 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
             threads.limit(),
             at -> {
               var similarity =
-                  sketcher.closeSimilarityTo(sketches.get(at), () -> read(items.get(at)));
+                  sketcher.closeSimilarityTo(sketches.get(at), () -> content.apply(items.get(at)));
               return copiesAmong(
                   Arrays.stream(index.nearest(at, CANDIDATES))
                       .mapToObj(
@@ -123,16 +134,10 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
     IntFunction<List<Integer>> copiesOf =
         item -> Optional.ofNullable(found.get(item)).map(kind).orElse(List.of());
     return Groups.linked(
-        pool.size(),
+        size,
         item ->
             copiesOf.apply(item).stream()
                 .mapToInt(other -> other)
                 .filter(other -> copiesOf.apply(other).contains(item)));
-  }
-
-  private ByteBuffer read(int item) throws IOException {
-    ByteBuffer content = pool.buffer();
-    pool.readInputs(item, content);
-    return content;
   }
 }

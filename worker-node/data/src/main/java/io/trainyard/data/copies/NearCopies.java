@@ -11,6 +11,7 @@ import io.trainyard.data.split.Groups;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.StagedPool;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -21,12 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * The altered copies among the items of an upload, by their names and their content, and the
@@ -49,7 +52,7 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
       throws IOException {
 
     int[] named = byName();
-    int[] alike = new CopiesByContent(pool, sketcher).groups(classes(equal));
+    int[] alike = new CopiesByContent(pool.size(), this::read, sketcher).groups(classes(equal));
     int[] sure = keepingClassesSplittable(known, named);
     int[] all = keepingClassesSplittable(sure, alike);
     // A few false links between large groups, such as speakers, would chain them all together.
@@ -59,6 +62,31 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
     warnings.addAll(
         warnings(chained ? named : Groups.joined(named, alike), known, groups, holdOut));
     return groups;
+  }
+
+  /**
+   * Groups the items of a dataset and those that a version adds. Likely copies always count,
+   * because a few added ones would not stand out from chance.
+   *
+   * @param classes the items to compare with each other
+   * @param content must be thread-safe
+   */
+  public static int[] among(
+      List<String> files,
+      IntUnaryOperator labels,
+      Collection<List<Integer>> classes,
+      IOFunction<Integer, ByteBuffer> content,
+      Sketcher sketcher)
+      throws IOException {
+    return Groups.joined(
+        byName(files, labels),
+        new CopiesByContent(files.size(), content, sketcher).likelyGroups(classes));
+  }
+
+  private ByteBuffer read(int item) throws IOException {
+    ByteBuffer content = pool.buffer();
+    pool.readInputs(item, content);
+    return content;
   }
 
   private List<DataWarning> warnings(int[] copies, int[] before, int[] after, HoldOut holdOut)
@@ -99,7 +127,11 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
     for (OriginFile part : pool.origins()) {
       files.addAll(part.files());
     }
-    long[] keys = new long[pool.size()];
+    return byName(files, pool::label);
+  }
+
+  private static int[] byName(List<String> files, IntUnaryOperator labels) {
+    long[] keys = new long[files.size()];
     Set<Long> copied = new HashSet<>();
     for (int item = 0; item < keys.length; item++) {
       // Only Roboflow spreads the copies of one original over folders.
@@ -110,7 +142,10 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
                   ? FilenameUtils.getBaseName(file)
                   : FilenameUtils.removeExtension(file));
       keys[item] =
-          mark.replaceFirst("").chars().asLongStream().reduce(pool.label(item) + 1, SeedMixer::mix);
+          mark.replaceFirst("")
+              .chars()
+              .asLongStream()
+              .reduce(labels.applyAsInt(item) + 1, SeedMixer::mix);
       if (mark.reset().find()) {
         copied.add(keys[item]);
       }

@@ -3,6 +3,7 @@ package io.trainyard.data.kind;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.data.copies.Sketcher;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
@@ -65,6 +66,11 @@ public interface DataKind {
   /** Returns whether the items of one file are pieces of it that share its label. */
   default boolean cutsFilesIntoPieces() {
     return false;
+  }
+
+  /** Returns what finds near copies among stored items; empty if only equal ones are copies. */
+  default Optional<Sketcher> sketcher(ItemShape shape) {
+    return Optional.empty();
   }
 
   /** Returns any fault of the items that a manifest from another cluster describes. */

@@ -2,6 +2,7 @@ package io.trainyard.data.origin;
 
 import io.trainyard.data.item.CorruptChunkException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** The origins of consecutive items as lines in UTF-8. The array is not copied. */
@@ -29,6 +30,18 @@ public final class OriginPage {
   public ItemOrigin get(int index) {
     int length = starts[index + 1] - starts[index] - 1;
     return ItemOrigin.parse(new String(raw, starts[index], length, StandardCharsets.UTF_8));
+  }
+
+  /** Returns a page with only the cells at these positions. */
+  public OriginPage withCells(List<Integer> positions) {
+    StringBuilder lines = new StringBuilder();
+    for (int index = 0; index < items(); index++) {
+      ItemOrigin all = get(index);
+      List<String> cells =
+          positions.stream().filter(at -> at < all.cells().size()).map(all.cells()::get).toList();
+      lines.append(new ItemOrigin(all.file(), all.line(), cells).toLine()).append('\n');
+    }
+    return new OriginPage(lines.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Returns the array itself, not a copy. */

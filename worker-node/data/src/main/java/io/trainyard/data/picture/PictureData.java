@@ -4,6 +4,8 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.data.copies.PictureSketcher;
+import io.trainyard.data.copies.Sketcher;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
@@ -43,6 +45,11 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
   @Override
   public int format() {
     return preparation.style() == null && preparation.table() == null ? 2 : 6;
+  }
+
+  @Override
+  public Optional<Sketcher> sketcher(ItemShape shape) {
+    return Optional.of(new PictureSketcher(shape, shape.dimensions().size() == 3));
   }
 
   @Override

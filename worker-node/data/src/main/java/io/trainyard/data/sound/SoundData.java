@@ -6,6 +6,8 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.data.copies.Sketcher;
+import io.trainyard.data.copies.SoundSketcher;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
@@ -32,6 +34,11 @@ public record SoundData(SoundPreparation sound) implements DataKind {
             && manifest.numberFormat() == NumberFormat.FLOAT
         ? Optional.empty()
         : Optional.of("its items do not fit its clips");
+  }
+
+  @Override
+  public Optional<Sketcher> sketcher(ItemShape shape) {
+    return Optional.of(new SoundSketcher());
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.table.cell.CellParser;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -73,6 +74,25 @@ public final class StagedNumberLabels {
           .withReason(ReasonCode.ONE_CLASS, only);
     }
     NumberLabel label = NumberLabelFit.of(sorted, all);
+    warnings.addAll(warnings(column, label));
+    return label;
+  }
+
+  /**
+   * Fits the scale again if a later version of a dataset has training labels beyond it.
+   *
+   * @param values those of all splits, the training split first
+   * @param warnings gets one if a value is wild
+   */
+  public static NumberLabel refit(
+      String column, NumberLabel old, double[] values, int training, List<String> warnings) {
+    double[] sorted = Arrays.stream(values, 0, training).sorted().toArray();
+    boolean beyond =
+        sorted[0] < old.targets().lowest() || sorted[training - 1] > old.targets().highest();
+    if (!beyond || sorted[0] == sorted[training - 1]) {
+      return old;
+    }
+    NumberLabel label = NumberLabelFit.of(sorted, Arrays.stream(values).summaryStatistics());
     warnings.addAll(warnings(column, label));
     return label;
   }

@@ -36,6 +36,9 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
   private static final Logger log = LoggerFactory.getLogger(DatasetCatalog.class);
   private static final int MIN_PREFIX_LENGTH = 4;
 
+  /** The source of an imported copy is this text and the id of its original. */
+  static final String COPY_OF = "copy of ";
+
   /** Returns all datasets, the newest first. */
   public List<DatasetView> list() {
     return table.all().stream()
@@ -93,7 +96,18 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
 
   private static Optional<DatasetView> select(List<DatasetRow> rows, String ref) {
     List<DatasetView> views = rows.stream().map(DatasetRow::view).toList();
-    return new VersionChains(views).find(ref).or(() -> byPrefix(views, ref));
+    return new VersionChains(views)
+        .find(ref)
+        .or(() -> byPrefix(views, ref))
+        .or(() -> copyOf(rows, ref));
+  }
+
+  /** A copy without ids and names stands in for its original, which imported runs name. */
+  private static Optional<DatasetView> copyOf(List<DatasetRow> rows, String id) {
+    return rows.stream()
+        .filter(row -> row.sources().contains(COPY_OF + id))
+        .map(DatasetRow::view)
+        .findFirst();
   }
 
   /** Returns the ids of all datasets and their chunks; throws if some may be missing. */
@@ -166,6 +180,7 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
     ByteBuffer json =
         blobs
             .readRaw(id)
+            .or(() -> copyOf(table.all(), id).flatMap(copy -> blobs.readRaw(copy.id())))
             .orElseThrow(
                 () ->
                     new TrainyardException(

@@ -176,7 +176,13 @@ public final class DatasetsService implements Datasets {
 
   /** Stores a dataset of another cluster; if its name is taken, adds a part of its id to it. */
   public StoreAnswer importDataset(ImportableDataset dataset) {
-    return ingest(null, nameOf(dataset), dataset.id(), ingest -> ingest.storeChunks(dataset));
+    String original = dataset.manifest().original();
+    String digest = original == null ? dataset.id() : DatasetCatalog.COPY_OF + original;
+    return catalog.list().stream()
+        .filter(view -> view.id().equals(original))
+        .findFirst()
+        .map(view -> answer(new PublishedDataset(view, true), view.name(), System.nanoTime()))
+        .orElseGet(() -> ingest(null, nameOf(dataset), digest, it -> it.storeChunks(dataset)));
   }
 
   /** A dataset that is stored already keeps its names. */

@@ -61,7 +61,10 @@ public final class ItemMetadata {
     return pages.isEmpty()
         ? null
         : new StoredOrigins(
-            arrangement.columns(), pages, store(order.numbers(Split.values()), blobs));
+            arrangement.columns(),
+            pages,
+            store(order.numbers(Split.values()), blobs),
+            /* copyOf= */ null);
   }
 
   public static List<StoredOrigins.Page> storePages(OriginFile file, Consumer<byte[]> blobs)

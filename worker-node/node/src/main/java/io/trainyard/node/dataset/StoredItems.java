@@ -146,7 +146,7 @@ public final class StoredItems {
     }
   }
 
-  Split splitOf(int position) {
+  public Split splitOf(int position) {
     if (position < history.position(Split.VALIDATION, 0)) {
       return Split.TRAINING;
     }

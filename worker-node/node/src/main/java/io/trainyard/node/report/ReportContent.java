@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dataset null if it has been removed
  * @param model null if it has been removed
+ * @param notes about the dataset
  */
 record ReportContent(
     RunView run,
     @Nullable DatasetView dataset,
     @Nullable ModelView model,
     Assessment assessment,
-    List<Metric.Epoch> epochs) {
+    List<Metric.Epoch> epochs,
+    List<String> notes) {
 
   RunResult result() {
     return Objects.requireNonNull(run.result());

@@ -1,5 +1,6 @@
 package io.trainyard.node.report;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -7,7 +8,9 @@ import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.dataset.LeftOutIds;
 import io.trainyard.node.master.RunErrors;
 import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Datasets;
@@ -17,6 +20,7 @@ import io.trainyard.node.service.Runs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the reports of runs. Blocking; thread-safe; failures are TrainyardExceptions.
@@ -27,7 +31,7 @@ public record Reports(
     Runs runs, Datasets datasets, Models models, Assessments assessments, String version) {
 
   /** Returns the report's HTML, without what was removed with the model or the dataset. */
-  public String of(String reference) throws IOException {
+  public String of(String reference, boolean withIds) throws IOException {
     RunView run = runs.find(runs.idOf(reference));
     if (run.script() != null) {
       throw RunErrors.withoutModel(run.runId());
@@ -50,10 +54,42 @@ public record Reports(
         model == null
             ? Assessment.of(result, dataset == null ? List.of() : dataset.labels())
             : assessments.assessment(run.runId(), Assessment.DEFAULT_ITEMS, 0).current();
+    List<String> omitted =
+        withIds || dataset == null
+            ? List.of()
+            : LeftOutIds.columnsOf(datasets.manifest(dataset.id()));
+    Assessment shown =
+        assessment.withItems(
+            without(omitted, assessment.mistakes()),
+            without(omitted, assessment.doubtfulLabels()),
+            assessment.columns());
     return ReportPage.of(
-        new ReportContent(run, dataset, model, assessment, epochs(run)),
+        new ReportContent(
+            run,
+            dataset,
+            model,
+            omitted.isEmpty() ? assessment : shown.withVerdict(),
+            epochs(run),
+            notes(dataset, withIds, omitted)),
         runs.network(run.runId()).layers(),
         version);
+  }
+
+  private static List<String> notes(
+      @Nullable DatasetView dataset, boolean withIds, List<String> omitted) {
+    List<String> stored = dataset == null ? List.of() : dataset.warnings();
+    List<String> notes = new ArrayList<>(withIds ? stored : LeftOutIds.maskedIn(stored));
+    if (!omitted.isEmpty()) {
+      notes.add(
+          "This report lacks the columns that no model uses: %s. trainyard report --with-ids shows them."
+              .formatted(Words.some(omitted, 10)));
+    }
+    return notes;
+  }
+
+  private static ItemPage without(List<String> columns, ItemPage page) {
+    return new ItemPage(
+        page.total(), page.items().stream().map(item -> item.withoutCells(columns)).toList());
   }
 
   private List<Metric.Epoch> epochs(RunView run) {

@@ -8,6 +8,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
@@ -25,6 +26,7 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.data.DataKinds;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.RunResolver;
 import io.trainyard.node.run.Run;
@@ -41,10 +43,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -94,8 +98,12 @@ public record Exporter(
     }
     Instant at = clock.instant();
     ExportWriter writer = new ExportWriter(out);
+    DatasetExport export = new DatasetExport(source, writer, request.withIds());
+    List<String> ids = new ArrayList<>();
+    Set<String> omitted = new LinkedHashSet<>();
     for (DatasetView dataset : datasets.values()) {
-      add(writer, dataset);
+      ids.add(export.add(dataset));
+      omitted.addAll(export.omittedColumns(source.manifest(dataset.id())));
     }
     for (Run run : runs.values()) {
       EndedRun ended =
@@ -110,25 +118,31 @@ public record Exporter(
     }
     writer.finish(
         new ExportIndex(
-            formatFor(datasets.keySet(), runs.values()),
+            omitted.isEmpty() ? formatFor(datasets.keySet(), runs.values()) : 9,
             cluster.version(),
             cluster.id(),
             at,
             List.copyOf(runs.keySet()),
-            List.copyOf(datasets.keySet()),
-            writer.entries()));
+            ids,
+            writer.entries(),
+            List.copyOf(omitted)));
   }
 
   /** Returns the oldest format that holds these, so that older versions import what they can. */
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
     return IntStream.concat(
-            datasets.stream()
-                .map(source::manifest)
-                .mapToInt(
-                    manifest -> manifest.submittedBy() == null ? DataKinds.formatOf(manifest) : 6),
+            datasets.stream().map(source::manifest).mapToInt(Exporter::formatOf),
             runs.stream().mapToInt(run -> Math.max(run.formatOfSettings(), formatOf(run))))
         .max()
         .orElseThrow();
+  }
+
+  private static int formatOf(DatasetManifest manifest) {
+    // Older versions would deal the added items of a group to other folds than the group's.
+    if (manifest.original() != null || (manifest.version() != null && manifest.groups() != null)) {
+      return 9;
+    }
+    return manifest.submittedBy() == null ? DataKinds.formatOf(manifest) : 6;
   }
 
   private int formatOf(Run run) {
@@ -139,6 +153,9 @@ public record Exporter(
     ForecastSpan span = estimate == null ? null : estimate.span();
     if (span != null && span.details() != null) {
       return formatOfForecast(Objects.requireNonNull(run.datasetId()));
+    }
+    if (mayListRareCategories(run)) {
+      return 9;
     }
     if (hasNewestPreparation(run)) {
       return 6;
@@ -154,6 +171,16 @@ public record Exporter(
       return 4;
     }
     return run.spec().newerDataset() == null && !run.spec().hyperparameters().trees() ? 2 : 3;
+  }
+
+  private boolean mayListRareCategories(Run run) {
+    return Optional.ofNullable(run.datasetId())
+        .flatMap(id -> NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> source.manifest(id)))
+        .map(
+            manifest ->
+                ModelKinds.of(manifest.preparation()).columns().stream()
+                    .anyMatch(InputColumn.CategoryInput.class::isInstance))
+        .orElse(true);
   }
 
   /** Checks the dataset even if it is not exported, because the model holds its preparation. */
@@ -262,15 +289,6 @@ public record Exporter(
       out.write('\n');
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private void add(ExportWriter writer, DatasetView dataset) throws IOException {
-    DatasetManifest manifest = source.manifest(dataset.id());
-    writer.add(ExportIndex.dataset(dataset.id()), out -> out.write(Json.bytes(dataset)));
-    writer.add(ExportIndex.blob(dataset.id()), out -> source.copyBlob(dataset.id(), out));
-    for (String blob : manifest.blobs()) {
-      writer.add(ExportIndex.blob(blob), out -> source.copyBlob(blob, out));
     }
   }
 }

@@ -9,7 +9,9 @@ import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.NamedBoxes;
+import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.DataKinds;
+import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.service.UploadedFile;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -95,6 +97,29 @@ class BoxVersionsTest extends VersionsFixture {
         .containsEntry("test/16.png", "1 nut")
         .containsEntry("test/17.png", "1 bolt");
     assertThat(second.manifest().training()).isEqualTo(first.manifest().training());
+  }
+
+  @Test
+  void aCopyOfATestPictureIsNotTrainedOn() throws IOException {
+    StoredItems first = storeParts();
+    put("other name.jpg", 16, NUT);
+    put("17_png.rf." + "b".repeat(32) + ".jpg", 50, NUT);
+
+    StoredItems second = change(add(), export());
+
+    assertThat(second.manifest().training()).isEqualTo(first.manifest().training());
+    assertThat(second.manifest().test().items()).isEqualTo(6);
+  }
+
+  @Test
+  void theVerdictKnowsTheFirstBoxesOfACorrectedPicture() throws IOException {
+    storeParts();
+    put("16.png", 16, NUT);
+    change(add(), export());
+
+    assertThat(new OriginalLabels(newest()).changes(null, () -> {}).firstLabels().values())
+        .singleElement()
+        .satisfies(label -> assertThat(PictureBoxes.ofLabel(label).boxes()).hasSize(2));
   }
 
   @Test

@@ -291,9 +291,9 @@ class DatasetPackerTest {
             with(manifest, new StoredGroups(99, false, groups.blobs()), null),
             with(manifest, new StoredGroups(2, false, tooLarge), null),
             with(manifest, new StoredGroups(2, false, List.of()), null),
-            with(manifest, null, new StoredOrigins(List.of(), origins.pages(), tooLarge)),
-            with(manifest, null, new StoredOrigins(List.of(), List.of(), origins.order())),
-            with(manifest, null, new StoredOrigins(List.of(), noOrigins, origins.order())))) {
+            with(manifest, null, new StoredOrigins(List.of(), origins.pages(), tooLarge, null)),
+            with(manifest, null, new StoredOrigins(List.of(), List.of(), origins.order(), null)),
+            with(manifest, null, new StoredOrigins(List.of(), noOrigins, origins.order(), null)))) {
       assertThatThrownBy(() -> ItemMetadata.verify(broken, this::get))
           .isInstanceOf(CorruptChunkException.class);
     }

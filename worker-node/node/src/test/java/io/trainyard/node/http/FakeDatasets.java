@@ -4,6 +4,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
@@ -111,7 +112,8 @@ record FakeDatasets(FakeBackend backend) implements Datasets {
 
   @Override
   public DatasetManifest manifest(String id) {
-    throw new UnsupportedOperationException("no route asks for a manifest");
+    DatasetSplit none = new DatasetSplit(0, List.of());
+    return DatasetManifest.ofPictures(List.of(28, 28), List.of(), false, none, none, none);
   }
 
   @Override

@@ -41,13 +41,14 @@ class TransferRoutesTest {
   @Test
   void anExportIsDownloadedAsAFile() throws Exception {
     HttpResponse<String> answer =
-        node.get("/api/v1/export?run=a&run=b&model=production&dataset=mnist&withDatasets=true");
+        node.get(
+            "/api/v1/export?run=a&run=b&model=production&dataset=mnist&withDatasets=true&withIds=true");
 
     assertThat(answer.statusCode()).isEqualTo(200);
     assertThat(answer.headers().firstValue("Content-Type")).contains("application/zip");
     assertThat(answer.body())
         .isEqualTo(
-            "ExportRequest[runs=[a, b], models=[production], datasets=[mnist], withDatasets=true]");
+            "ExportRequest[runs=[a, b], models=[production], datasets=[mnist], withDatasets=true, withIds=true]");
   }
 
   @Test

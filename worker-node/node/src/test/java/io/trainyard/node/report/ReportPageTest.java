@@ -124,7 +124,7 @@ class ReportPageTest {
     ReportContent full = plain.content(false);
     Assessment ofRun = Assessment.of(full.result(), List.of());
 
-    assertThat(text(parse(new ReportContent(full.run(), null, null, ofRun, List.of()))))
+    assertThat(text(parse(new ReportContent(full.run(), null, null, ofRun, List.of(), List.of()))))
         .contains(
             "Expect about",
             "Confusion matrix",
@@ -143,7 +143,7 @@ class ReportPageTest {
             text(
                 parse(
                     new ReportContent(
-                        folds.run(), drawn, null, folds.assessment(), folds.epochs()))))
+                        folds.run(), drawn, null, folds.assessment(), folds.epochs(), List.of()))))
         .contains(" test; the folds trained and tested on all in turn");
   }
 
@@ -181,7 +181,7 @@ class ReportPageTest {
     ItemPage twelve = ItemPage.of(Collections.nCopies(12, wrong));
     Assessment clips = full.assessment().withItems(twelve, ItemPage.of(List.of()), List.of());
 
-    Document page = parse(new ReportContent(full.run(), null, null, clips, List.of()));
+    Document page = parse(new ReportContent(full.run(), null, null, clips, List.of(), List.of()));
 
     assertThat(all(page, "path").map(element -> element.getAttribute("d")))
         .filteredOn(bars -> bars.startsWith("M0 0v40M1 19v1"))
@@ -209,7 +209,7 @@ class ReportPageTest {
             ItemPage.EMPTY,
             List.of());
 
-    assertThat(text(parse(new ReportContent(run, null, null, none, List.of()))))
+    assertThat(text(parse(new ReportContent(run, null, null, none, List.of(), List.of()))))
         .contains("No item was held out")
         .doesNotContain("Expect about");
   }
@@ -348,7 +348,11 @@ class ReportPageTest {
             ItemPage.EMPTY,
             List.of());
 
-    assertThat(text(parse(new ReportContent(plain.runWithTags(), null, null, ofTags, List.of()))))
+    assertThat(
+            text(
+                parse(
+                    new ReportContent(
+                        plain.runWithTags(), null, null, ofTags, List.of(), List.of()))))
         .contains("50 % of the true tags", "F1 60 %", "Each tag", "80 %31 %", "answer no tags");
   }
 }

@@ -60,7 +60,8 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
         Json.read(Json.bytes(golden(Route.MODEL).put("threshold", 0.3)), ModelView.class),
         assessment(
             ofNumbers ? errors.estimate() : Estimate.ofAccuracy(0.98, 0.9, 100, 100), ofNumbers),
-        List.of(epoch(1), epoch(2), epoch(3)));
+        List.of(epoch(1), epoch(2), epoch(3)),
+        Json.read(Json.bytes(dataset), DatasetView.class).warnings());
   }
 
   /** Has the parts of the templates that {@link #content} leaves out. */
@@ -88,7 +89,12 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
             new ItemPage(7, items),
             List.of());
     return new ReportContent(
-        Json.read(Json.bytes(run), RunView.class), null, null, assessment, List.of(epoch(1)));
+        Json.read(Json.bytes(run), RunView.class),
+        null,
+        null,
+        assessment,
+        List.of(epoch(1)),
+        List.of());
   }
 
   RunView runWithTags() throws IOException {
@@ -123,7 +129,8 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
         null,
         null,
         assessment,
-        List.of(epoch(1), epoch(2)));
+        List.of(epoch(1), epoch(2)),
+        List.of());
   }
 
   /** Two series, each with one backtest. */
@@ -163,7 +170,8 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
         numbers.dataset(),
         numbers.model(),
         assessment,
-        numbers.epochs());
+        numbers.epochs(),
+        List.of());
   }
 
   private Assessment assessment(@Nullable Estimate estimate, boolean ofNumbers) {

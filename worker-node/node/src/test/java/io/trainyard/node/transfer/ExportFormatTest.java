@@ -228,7 +228,8 @@ class ExportFormatTest {
   private int formatOf(String... datasets) throws IOException {
     Path file = folder.resolve("export.zip");
     try (OutputStream out = Files.newOutputStream(file)) {
-      clusters.export(new ExportRequest(List.of(), List.of(), List.of(datasets), false), out);
+      clusters.export(
+          new ExportRequest(List.of(), List.of(), List.of(datasets), false, false), out);
     }
     return formatOf(file);
   }

@@ -77,7 +77,14 @@ class HostileExportTest {
   void rejectsANewerFormat() throws IOException {
     ExportIndex newer =
         new ExportIndex(
-            99, "9", "there", index.exportedAt(), index.runs(), List.of(), index.entries());
+            99,
+            "9",
+            "there",
+            index.exportedAt(),
+            index.runs(),
+            List.of(),
+            index.entries(),
+            List.of());
     assertRefused(write(newer, Deflater.NO_COMPRESSION), "has format 99, but this Trainyard");
   }
 
@@ -181,7 +188,14 @@ class HostileExportTest {
     ExportIndex fitting = reindexed();
     ExportIndex twice =
         new ExportIndex(
-            1, "1", "there", index.exportedAt(), List.of(RUN, RUN), List.of(), fitting.entries());
+            1,
+            "1",
+            "there",
+            index.exportedAt(),
+            List.of(RUN, RUN),
+            List.of(),
+            fitting.entries(),
+            List.of());
     assertRefused(write(twice, Deflater.NO_COMPRESSION), "twice");
   }
 
@@ -230,7 +244,14 @@ class HostileExportTest {
     entries.put(ExportIndex.dataset(id), view.getBytes(UTF_8));
     ExportIndex other =
         new ExportIndex(
-            1, "1", "there", index.exportedAt(), List.of(), List.of(id), reindexed().entries());
+            1,
+            "1",
+            "there",
+            index.exportedAt(),
+            List.of(),
+            List.of(id),
+            reindexed().entries(),
+            List.of());
     assertRefused(write(other, Deflater.NO_COMPRESSION), "training");
   }
 
@@ -269,7 +290,7 @@ class HostileExportTest {
                 new ExportIndex.Entry(
                     name, bytes.length, Checksums.sha256(ByteBuffer.wrap(bytes)))));
     return new ExportIndex(
-        1, "1", "there", index.exportedAt(), index.runs(), index.datasets(), fitting);
+        1, "1", "there", index.exportedAt(), index.runs(), index.datasets(), fitting, List.of());
   }
 
   private Path write(ExportIndex with, int level) throws IOException {

@@ -181,7 +181,8 @@ class TransferTest {
 
   private void assertRefused(ErrorCode code, List<String> runs, List<String> models) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    assertThatThrownBy(() -> clusters.export(new ExportRequest(runs, models, List.of(), true), out))
+    assertThatThrownBy(
+            () -> clusters.export(new ExportRequest(runs, models, List.of(), true, false), out))
         .isInstanceOfSatisfying(
             TrainyardException.class, e -> assertThat(e.code()).isEqualTo(code));
     assertThat(out.size()).isZero();

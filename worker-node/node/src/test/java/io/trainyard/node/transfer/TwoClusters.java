@@ -120,7 +120,7 @@ final class TwoClusters {
   /** Exports runs with their datasets. */
   Path export(Path file, String... runs) throws IOException {
     try (OutputStream out = Files.newOutputStream(file)) {
-      export(new ExportRequest(List.of(runs), List.of(), List.of(), true), out);
+      export(new ExportRequest(List.of(runs), List.of(), List.of(), true, false), out);
     }
     return file;
   }

@@ -33,6 +33,7 @@ final class AddedItems implements Closeable {
    * @param group the same for the windows of one recording or sound file
    * @param distinctive whether it is a window that only its recording has, unlike silence or a rest
    * @param start where its bytes are in the file
+   * @param relative the position of a stored item whose group and split it joins, or -1
    */
   record Added(
       String label,
@@ -40,7 +41,8 @@ final class AddedItems implements Closeable {
       String group,
       String hash,
       boolean distinctive,
-      long start) {}
+      long start,
+      int relative) {}
 
   private final VersionPlan plan;
   private final DatasetManifest manifest;
@@ -53,6 +55,7 @@ final class AddedItems implements Closeable {
   private int copiesWithOtherLabel;
   private int otherWindows;
   private int leftOutBefore;
+  private boolean groupsKnown;
 
   AddedItems(VersionPlan plan, Path scratch) throws IOException {
     this.plan = plan;
@@ -82,7 +85,7 @@ final class AddedItems implements Closeable {
       throw VersionErrors.refused("One version can add at most 100,000 items. Add them in parts.");
     }
     String hash = Checksums.sha256(ByteBuffer.wrap(bytes));
-    items.add(new Added(label, origin, group, hash, distinctive, file.getFilePointer()));
+    items.add(new Added(label, origin, group, hash, distinctive, file.getFilePointer(), -1));
     file.write(bytes);
   }
 
@@ -169,6 +172,31 @@ final class AddedItems implements Closeable {
     return changes > MIN_CHANGING_SHARE * numbers.length;
   }
 
+  /** Gives an item another group, and a stored item to join or -1. */
+  void regroup(int number, String group, int relative) {
+    Added item = items.get(number);
+    items.set(
+        number,
+        new Added(
+            item.label, item.origin, group, item.hash, item.distinctive, item.start, relative));
+  }
+
+  long related() {
+    return items.stream().filter(item -> item.relative() >= 0).count();
+  }
+
+  void markGroupsKnown() {
+    groupsKnown = true;
+  }
+
+  boolean groupsKnown() {
+    return groupsKnown;
+  }
+
+  int itemBytes() {
+    return itemBytes;
+  }
+
   List<Added> all() {
     return items;
   }
@@ -177,7 +205,7 @@ final class AddedItems implements Closeable {
     return copies + copiesWithOtherLabel + otherWindows + leftOutBefore;
   }
 
-  /** Returns notes about the skipped items that are not plain copies. */
+  /** Returns notes about the skipped items that are not plain copies, and about related items. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (copiesWithOtherLabel > 0) {
@@ -188,6 +216,13 @@ final class AddedItems implements Closeable {
     }
     if (otherWindows > 0) {
       notes.add(ImportNote.ADDED_IN_PART.sentence());
+    }
+    if (related() > 0) {
+      long heldOut =
+          items.stream()
+              .filter(item -> item.relative() >= plan.parent().manifest().training().items())
+              .count();
+      notes.add(ImportNote.ADDED_RELATED.sentence(related(), heldOut));
     }
     return notes;
   }

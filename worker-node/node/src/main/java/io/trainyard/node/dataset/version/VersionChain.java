@@ -5,7 +5,9 @@ import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.data.item.FoldHistory;
 import io.trainyard.data.item.ItemGroups;
+import io.trainyard.data.item.Split;
 import io.trainyard.node.service.NotFound;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -60,6 +62,7 @@ public record VersionChain(
       return groups;
     }
     int count = Math.toIntExact(manifest.items());
+    int[] leaders = leaders(groups, count);
     return groups
         .withConfirmed(IntStream.range(0, count).filter(items::confirmedAt))
         .withHistory(
@@ -67,7 +70,22 @@ public record VersionChain(
                 new ItemGroups(
                     items.basisGroups(), basis.training(), basis.validation(), groups.byTime()),
                 items.basisStrata(),
-                IntStream.range(0, count).map(items::idAt).toArray(),
-                IntStream.range(0, count).map(items::slotAt).toArray()));
+                Arrays.stream(leaders).map(items::idAt).toArray(),
+                Arrays.stream(leaders).map(items::slotAt).toArray()));
+  }
+
+  /** Returns for each item the one whose fold it shares: if added, the oldest of its group. */
+  private int[] leaders(ItemGroups groups, int count) {
+    int[] oldest = new int[count];
+    Arrays.fill(oldest, -1);
+    for (int at = 0; at < count; at++) {
+      int group = groups.groupOf(Split.TRAINING, at);
+      if (oldest[group] < 0 || items.slotAt(at) < items.slotAt(oldest[group])) {
+        oldest[group] = at;
+      }
+    }
+    return IntStream.range(0, count)
+        .map(at -> items.slotAt(at) < 0 ? at : oldest[groups.groupOf(Split.TRAINING, at)])
+        .toArray();
   }
 }

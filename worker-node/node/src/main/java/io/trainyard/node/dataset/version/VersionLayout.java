@@ -1,6 +1,8 @@
 package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.contract.internal.label.PictureBoxes;
@@ -8,6 +10,7 @@ import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.table.StagedNumberLabels;
 import io.trainyard.node.dataset.version.AddedItems.Added;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +25,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The items of a new version by their position. Each has a source: its position in the parent, or
@@ -84,7 +89,9 @@ final class VersionLayout implements IndexedItems {
   private int[] arrange(Split split) {
     int count = plan.parent().count();
     IntStream further =
-        IntStream.range(count, count + (split == Split.TRAINING ? added.all().size() : 0));
+        IntStream.range(0, added.all().size())
+            .filter(number -> splitOf(added.all().get(number)) == split)
+            .map(number -> count + number);
     int[] order = IntStream.concat(plan.parent().positions(split), further).toArray();
     int size = order.length;
     for (int at = size - 1; at >= 0; at--) {
@@ -100,6 +107,10 @@ final class VersionLayout implements IndexedItems {
     return Arrays.copyOf(order, size);
   }
 
+  private Split splitOf(Added item) {
+    return item.relative() < 0 ? Split.TRAINING : plan.parent().splitOf(item.relative());
+  }
+
   int size(Split split) {
     return Objects.requireNonNull(splits.get(split)).length;
   }
@@ -111,6 +122,19 @@ final class VersionLayout implements IndexedItems {
         .map(
             source ->
                 source < count ? ofOld.applyAsInt(source) : ofAdded.applyAsInt(source - count));
+  }
+
+  /** Returns the parent's preparation, with a scale that covers the labels. Adds its warnings. */
+  @Nullable Preparation preparation(List<String> warnings) {
+    Preparation old = before.preparation();
+    NumberLabel scale = NumberLabel.of(old);
+    if (old == null || scale == null) {
+      return old;
+    }
+    double[] values = LongStream.range(0, items()).mapToDouble(at -> labelValues(at)[0]).toArray();
+    return old.withNumberLabel(
+        StagedNumberLabels.refit(
+            before.labels().get(0), scale, values, size(Split.TRAINING), warnings));
   }
 
   /** Returns the number of items of each class, in the order of the classes. */

@@ -6,7 +6,6 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.dataset.VersionRequest;
@@ -91,12 +90,14 @@ public record VersionMaker(
                     : "Nothing would change, so no version was made. Correct a label, rename a class or add items.")
                 + why.stream().map(text -> " " + text).collect(Collectors.joining()));
       }
+      new RelatedItems(plan, added).find(scratch);
       VersionLayout layout = new VersionLayout(plan, added);
       ChangeRules.checkSize(layout.items());
       notes.addAll(notes(plan, added, layout));
+      VersionInfo info = new VersionInfo(parent.versionNumber() + 1, parent.id(), changes);
       PackedDataset packed =
           new VersionPacker(plan, added, layout, writer)
-              .pack(new VersionInfo(parent.versionNumber() + 1, parent.id(), changes), scratch);
+              .pack(info, layout.preparation(notes), scratch);
       // What the first upload found about the classes may no longer be true.
       List<String> warnings = NoteCodes.without(ABOUT_CLASSES, parent.warnings());
       return Optional.of(
@@ -161,16 +162,6 @@ public record VersionMaker(
       notes.add(ImportNote.ADDED_CLASSES.sentence(Words.some(fresh, 10)));
     }
     notes.addAll(added.notes());
-    NumberLabel.Targets range =
-        LabelType.of(before).numberScale().map(NumberLabel::targets).orElse(null);
-    if (range != null
-        && added.all().stream()
-            .mapToDouble(item -> Double.parseDouble(item.label()))
-            .anyMatch(value -> value < range.lowest() || value > range.highest())) {
-      notes.add(
-          ImportNote.ADDED_BEYOND_RANGE.sentence(
-              Words.amount(range.lowest()), Words.amount(range.highest())));
-    }
     return notes;
   }
 }

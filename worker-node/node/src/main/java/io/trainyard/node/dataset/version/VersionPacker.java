@@ -3,6 +3,7 @@ package io.trainyard.node.dataset.version;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.FoldBasis;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.contract.dataset.StoredVersion;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  */
 record VersionPacker(
     VersionPlan plan, AddedItems added, VersionLayout layout, ParallelChunkWriter writer) {
-  PackedDataset pack(VersionInfo info, Path scratch) throws IOException {
+  PackedDataset pack(VersionInfo info, @Nullable Preparation preparation, Path scratch)
+      throws IOException {
     DatasetManifest before = plan.parent().manifest();
     SplitPacker packer =
         new SplitPacker(
@@ -81,7 +84,7 @@ record VersionPacker(
             splits.get(0),
             splits.get(1),
             splits.get(2),
-            before.preparation(),
+            preparation,
             groups,
             origins,
             before.labelFloats() == null ? null : layout.labelCodec().values(),
@@ -108,15 +111,19 @@ record VersionPacker(
   private @Nullable StoredGroups groups(int[] turns) {
     StoredItems parent = plan.parent();
     if (parent.manifest().groups() == null
+        && added.related() == 0
         && Arrays.stream(turns).distinct().count() == turns.length) {
       return null;
     }
     ItemGroups old = parent.groups();
     // Positions count on through the splits.
-    int[] groups =
-        layout
-            .map(at -> old.groupOf(Split.TRAINING, at), number -> parent.count() + turns[number])
-            .toArray();
+    IntUnaryOperator ofOld = at -> old.groupOf(Split.TRAINING, at);
+    IntUnaryOperator ofAdded =
+        number -> {
+          int relative = added.all().get(number).relative();
+          return relative < 0 ? parent.count() + turns[number] : ofOld.applyAsInt(relative);
+        };
+    int[] groups = layout.map(ofOld, ofAdded).toArray();
     // Groups must be below the number of items, and keep their order, which can be that of time.
     int[] used = Arrays.stream(groups).sorted().distinct().toArray();
     long pooled =
@@ -156,7 +163,8 @@ record VersionPacker(
       return new StoredOrigins(
           old.columns(),
           ItemMetadata.storePages(file, writer::add),
-          store(layout.map(at -> numbers[at], number -> kept[0] + number)));
+          store(layout.map(at -> numbers[at], number -> kept[0] + number)),
+          /* copyOf= */ null);
     }
   }
 
@@ -185,7 +193,8 @@ record VersionPacker(
         store(layout.map(history::idAt, number -> history.nextId() + number)),
         store(layout.map(at -> history.slotAt(at) + 1, number -> firstSlot + turns[number] + 1)),
         store(layout.map(at -> plan.isConfirmed(at) ? 1 : 0, number -> 0)),
-        old == null ? basis() : old.basis());
+        old == null ? basis() : old.basis(),
+        added.groupsKnown() ? true : null);
   }
 
   private FoldBasis basis() {

@@ -24,7 +24,8 @@ public record ExportRoute(
             routing.queryParam("run"),
             routing.queryParam("model"),
             routing.queryParam("dataset"),
-            QueryParameterCheck.isOn(routing, "withDatasets"));
+            QueryParameterCheck.isOn(routing, "withDatasets"),
+            QueryParameterCheck.isOn(routing, "withIds"));
     ResponseOutputStream.stream(
         routing,
         executor,

@@ -24,6 +24,7 @@ public record ReportRoute(Reports reports) {
     String run = request.pathParameter("run");
     return RouteResponse.attachment(
         "report-" + run.replaceAll("[^\\w-]", "_") + ".html",
-        new RouteResponse.Text("text/html; charset=utf-8", reports.of(run)));
+        new RouteResponse.Text(
+            "text/html; charset=utf-8", reports.of(run, request.booleanParameter("withIds"))));
   }
 }

@@ -192,7 +192,10 @@ public record ImprovementFinder(
     if (!trainedAlike(earlier, later)) {
       caveats.add(Improvement.OTHER_SETTINGS);
     }
-    if (old.manifest().groups() != null && now.items().nextId() > old.items().nextId()) {
+    if (old.manifest().groups() != null
+        && chain.subList(0, chain.size() - 1).stream()
+            .map(ImprovementFinder::step)
+            .anyMatch(step -> step.info().changes().added() > 0 && step.groupsKnown() == null)) {
       caveats.add(Improvement.GROUPS_UNKNOWN);
     }
     return caveats;

@@ -237,7 +237,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     ModelProvenance submitted =
         RunDatasets.provenance(attemptSpec.spec(), attemptSpec.datasetId(), manifest);
     submitted.layout();
-    StartingStateFinder finder = new StartingStateFinder(resources.blobs());
+    StartingStateFinder finder = new StartingStateFinder(resources.blobs(), manifest.original());
     return new Prepared(
         submitted, manifest, control.retryUntilStop(() -> finder.find(attemptSpec, submitted)));
   }

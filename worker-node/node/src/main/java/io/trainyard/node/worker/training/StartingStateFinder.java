@@ -32,8 +32,10 @@ import org.slf4j.LoggerFactory;
  * Finds the state from which an attempt starts: the run's newest valid checkpoint, else the
  * checkpoint or model that the run was submitted with, else a new network. It reads the blob store
  * directly, without the cache. It blocks, and throws if the store is unavailable. Thread-safe.
+ *
+ * @param original the id of the dataset of which the run's is an imported copy, or null
  */
-record StartingStateFinder(BlobStore blobs) {
+record StartingStateFinder(BlobStore blobs, @Nullable String original) {
   private static final Logger LOG = LoggerFactory.getLogger(StartingStateFinder.class);
 
   /**
@@ -83,9 +85,23 @@ record StartingStateFinder(BlobStore blobs) {
     requireSameFolds(checkpoint.provenance(), submitted);
     // At the end of an epoch only the networks are used, so other hyperparameters are allowed.
     if (checkpoint.state().progress().epoch().iterations() > 0) {
-      checkpoint.checkFits(checkpoint.runId(), submitted);
+      checkpoint.checkFits(checkpoint.runId(), onDatasetOf(checkpoint.provenance(), submitted));
     }
     return StartingState.continued(checkpoint.state().forNewTraining());
+  }
+
+  /** An imported network has learned from the original, which has the same items as its copy. */
+  private ModelProvenance onDatasetOf(ModelProvenance start, ModelProvenance run) {
+    return start.datasetId().equals(original)
+        ? ModelProvenance.untrained(
+            run.model(),
+            start.datasetId(),
+            run.synthetic(),
+            run.itemShape(),
+            run.labels(),
+            run.hyperparameters(),
+            run.preparation())
+        : run;
   }
 
   /** Comparing layouts is not enough, because two encoders can have the same embedding size. */
@@ -99,10 +115,10 @@ record StartingStateFinder(BlobStore blobs) {
    * With other folds, the networks would already have been trained on the items that are now held
    * out.
    */
-  private static void requireSameFolds(ModelProvenance start, ModelProvenance submitted) {
+  private void requireSameFolds(ModelProvenance start, ModelProvenance submitted) {
     int folds = submitted.hyperparameters().folds();
     boolean sameItems =
-        start.datasetId().equals(submitted.datasetId())
+        start.datasetId().equals(onDatasetOf(start, submitted).datasetId())
             && start.hyperparameters().seed() == submitted.hyperparameters().seed();
     if (start.networkCount() != folds || (folds > 1 && !sameItems)) {
       throw new InvalidCheckpointException("has learned with other folds than the run's");
@@ -131,7 +147,7 @@ record StartingStateFinder(BlobStore blobs) {
     }
   }
 
-  private static NetworkState readModel(Path file, ModelProvenance submitted) throws IOException {
+  private NetworkState readModel(Path file, ModelProvenance submitted) throws IOException {
     ModelProvenance model = ModelFile.check(file);
     requireSameEncoder(model, submitted);
     requireSameFolds(model, submitted);

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.Addition;
 import io.trainyard.contract.dataset.Correction;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.node.dataset.StoredItems;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,11 +119,27 @@ class TableVersionsTest extends VersionsFixture {
         .containsEntry("2", "3.5")
         .containsEntry("3", "7.25")
         .containsEntry("m.csv2", "10000.0");
-    assertThat(notes).singleElement().asString().startsWith("Models learn labels from");
+    assertThat(notes).singleElement().asString().startsWith("Column label has 10000, far outside");
     assertRefused(
         INVALID_REQUEST, "must be a number", () -> change(correct(line(2, "label", "many"))));
     assertRefused(
         INVALID_REQUEST, "has no classes", () -> change(rename(Map.of("label", "price"))));
+  }
+
+  @Test
+  void learnsTheRangeOfAddedLabels() throws IOException {
+    StoredItems first = store(text("n.csv", table(90, row -> row + ".5")), Map.of());
+
+    StoredItems second = change(add(), text("m.csv", table(30, row -> 1000 + row + ".5")));
+
+    NumberLabel.Targets scale = targets(second);
+    assertThat(scale.valueOf(scale.targetOf(1029.5))).isCloseTo(1029.5, Offset.offset(1e-6));
+    assertThat(targets(first).highest()).isLessThan(90);
+    assertThat(targets(change(correct(line(2, "label", "50"))))).isEqualTo(scale);
+  }
+
+  private static NumberLabel.Targets targets(StoredItems items) {
+    return Objects.requireNonNull(NumberLabel.of(items.manifest().preparation())).targets();
   }
 
   @Test

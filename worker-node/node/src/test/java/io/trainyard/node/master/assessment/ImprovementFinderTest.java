@@ -335,7 +335,8 @@ class ImprovementFinderTest {
         List.of("reversed"),
         List.of(),
         List.of(),
-        new FoldBasis(ITEMS, 0, 0, List.of(), List.of()));
+        new FoldBasis(ITEMS, 0, 0, List.of(), List.of()),
+        null);
   }
 
   private static DatasetManifest manifest(int classes, @Nullable StoredVersion version) {

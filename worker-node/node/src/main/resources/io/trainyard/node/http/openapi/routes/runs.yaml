@@ -241,6 +241,10 @@ routes:
       Returns one HTML file that needs no network, with the assessment of the model, the settings
       and the learning curves. It contains items of the data: the worst mistakes and those with
       doubtful labels. The run must have succeeded.
+    query:
+      - name: withIds
+        description: Whether to show the columns that Trainyard has left out, such as ids and names.
+        schema: {type: boolean, default: false}
     response:
       fileType: text/html
     errors: [RUN_NOT_FOUND, MODEL_NOT_FOUND, CASSANDRA_UNAVAILABLE]

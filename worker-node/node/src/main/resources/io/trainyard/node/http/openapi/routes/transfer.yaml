@@ -21,6 +21,11 @@ routes:
       - name: withDatasets
         description: Whether to export the datasets of the runs too.
         schema: {type: boolean, default: false}
+      - name: withIds
+        description: >-
+          Whether datasets keep the columns that Trainyard has left out, such as ids and names.
+          Otherwise `omittedColumns` in the index lists these columns.
+        schema: {type: boolean, default: false}
     response:
       fileType: application/zip
     errors:
