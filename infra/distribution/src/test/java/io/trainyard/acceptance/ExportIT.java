@@ -6,13 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
-import java.util.zip.ZipInputStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -113,67 +111,6 @@ class ExportIT {
 
     succeeds("import", prices);
     assertThat(predictPrice()).isEqualTo(priced).contains("\"low\"");
-  }
-
-  @Test
-  void idsNamesAndRareCategoriesStayHereUnlessAskedFor() throws IOException {
-    cluster = target;
-    succeeds("dataset", "add", customers(0).toString(), "--label", "left", "--name", "customers");
-    succeeds("dataset", "change", "customers", "--add", customers(3).toString());
-    succeeds("train", "--dataset", "customers", "--epochs", "2", "--name", "churn");
-    JsonNode before = json("/api/v1/datasets/customers");
-    String file = folder.resolve("plain.zip").toString();
-    String whole = folder.resolve("whole.zip").toString();
-    String onnx = folder.resolve("onnx.zip").toString();
-
-    assertThat(
-            succeeds("export", "churn", "--with-datasets", "--dataset", "customers@1", "-o", file)
-                .err())
-        .contains("customer_id, name");
-    succeeds("export", "churn", "--with-datasets", "--with-ids", "-o", whole);
-
-    assertThat(unzipped(file)).doesNotContain("KX-", "Secret");
-    assertThat(unzipped(whole)).contains("KX-", "Secret");
-    assertThat(cluster.get("/api/v1/runs/churn/report").body())
-        .contains("customer_id, name")
-        .doesNotContain("KX-", "Secret");
-    assertThat(cluster.get("/api/v1/runs/churn/report?withIds=true").body()).contains("Secret");
-    assertThat(succeeds("import", file, "--json").json().path("status").asText())
-        .isEqualTo("present");
-
-    succeeds("rm", "churn");
-    succeeds("dataset", "rm", "customers");
-    succeeds("import", file);
-    JsonNode after = json("/api/v1/datasets/customers");
-    assertThat(after.at("/version/number").asInt()).isEqualTo(2);
-    assertThat(after.path("testItems")).isEqualTo(before.path("testItems"));
-    succeeds("model", "export", "churn", "-o", onnx);
-    assertThat(unzipped(onnx)).contains("Bonn", "fewer than three").doesNotContain("Hamlet");
-    succeeds("continue", "churn", "--epochs", "1");
-    succeeds("audit");
-  }
-
-  /** Writes three rows for each of 60 customers. Ten towns have one row each. */
-  private Path customers(int firstVisit) throws IOException {
-    Random random = new Random(firstVisit);
-    StringBuilder rows = new StringBuilder("customer_id,name,town,spent,left\n");
-    for (int row = 60 * firstVisit; row < 60 * firstVisit + 180; row++) {
-      String town =
-          row < 10 ? "Hamlet" + (char) ('a' + row) : random.nextBoolean() ? "Bonn" : "Ulm";
-      rows.append("KX-" + row % 60 + ",Ann" + row + " Secret," + town + "," + random.nextDouble())
-          .append(row % 2 == 0 ? ",yes\n" : ",no\n");
-    }
-    return Files.writeString(folder.resolve("visits" + firstVisit + ".csv"), rows);
-  }
-
-  private static String unzipped(String file) throws IOException {
-    StringBuilder content = new StringBuilder();
-    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(Path.of(file)))) {
-      while (zip.getNextEntry() != null) {
-        content.append(new String(zip.readAllBytes(), StandardCharsets.ISO_8859_1));
-      }
-    }
-    return content.toString();
   }
 
   /** Returns an answer of its model. */

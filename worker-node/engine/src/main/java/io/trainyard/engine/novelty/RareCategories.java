@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.TablePreparation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -16,7 +15,7 @@ import java.util.stream.IntStream;
  */
 public final class RareCategories {
   private static final int MIN_ROWS = 3;
-  private static final String PLACEHOLDER = "(rare %d)";
+
   private static final Pattern PLACEHOLDERS = Pattern.compile("\\(rare \\d+\\)");
 
   private RareCategories() {}
@@ -71,7 +70,7 @@ public final class RareCategories {
             .mapToObj(
                 at ->
                     rare.contains(offset + at)
-                        ? String.format(Locale.ROOT, PLACEHOLDER, at + 1)
+                        ? "(rare " + (at + 1) + ")"
                         : column.values().get(at))
             .toList();
     String fill = values.get(column.values().indexOf(column.fill()));

@@ -37,6 +37,7 @@ final class GroupKeys {
   /** Groups with fewer further items than this share cannot move a score much. */
   private static final double NOTABLE = 0.1;
 
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Sampled(int group, long[] fields) {}
 
   /** Counts the items that repeat the key of an earlier one, and those that share its group. */
