@@ -226,19 +226,21 @@ public record Estimate(
     boolean looksEqual = rounded().value().compareTo(cautious.rounded().value()) == 0;
     return score().isBetterThan(cautious.score()) && !looksEqual
         ? new Estimate(
-                metric,
-                cautious.value,
-                cautious.low,
-                cautious.high,
-                cautious.baseline,
-                items,
-                rmse,
-                r2,
-                span,
-                cautious.tags,
-                new ChangedScore(value, low, high, baseline),
-                /* rare= */ null)
-            .withCaveat(caveat)
+            metric,
+            cautious.value,
+            cautious.low,
+            cautious.high,
+            cautious.baseline,
+            items,
+            rmse,
+            r2,
+            span,
+            cautious.tags,
+            new ChangedScore(value, low, high, baseline),
+            /* rare= */ null,
+            /* sums= */ null,
+            /* atThreshold= */ null,
+            cautious.boxes, caveat)
         : this;
   }
 
@@ -247,17 +249,20 @@ public record Estimate(
     return changed == null
         ? this
         : new Estimate(
-                metric,
-                changed.value(),
-                changed.low(),
-                changed.high(),
-                changed.baseline(),
-                items,
-                rmse,
-                r2,
-                span,
-                tags)
-            .withCaveat(caveat);
+            metric,
+            changed.value(),
+            changed.low(),
+            changed.high(),
+            changed.baseline(),
+            items,
+            rmse,
+            r2,
+            span,
+            tags,
+            null,
+            null,
+            null,
+            null, boxes, caveat);
   }
 
   public Estimate withSpan(ForecastSpan forecast) {
