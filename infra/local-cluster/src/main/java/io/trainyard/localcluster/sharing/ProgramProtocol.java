@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.codec.DataFormat;
 import java.util.Objects;
 
 /**

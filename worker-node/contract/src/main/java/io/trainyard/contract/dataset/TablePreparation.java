@@ -167,7 +167,7 @@ public record TablePreparation(
   @Override
   public Preparation withNumberLabel(NumberLabel scale) {
     return new TablePreparation(
-        inputs, columns, header, classColumn, delimiter, texts, scale, tagLabel);
+        inputs, columns, header, classColumn, delimiter, texts, scale, tagLabel, labelUnit);
   }
 
   @Override

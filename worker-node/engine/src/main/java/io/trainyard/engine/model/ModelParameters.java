@@ -26,7 +26,7 @@ public record ModelParameters(
     @Nullable Estimate estimate) {
 
   public ModelParameters with(ModelProvenance other) {
-    return new ModelParameters(other, networks, trees, familiarity, threshold, sums);
+    return new ModelParameters(other, networks, trees, familiarity, threshold, estimate);
   }
 
   /** Sets the decision threshold of a binary classifier. Other models ignore it. */

@@ -61,7 +61,8 @@ public final class RareCategories {
         table.delimiter(),
         table.texts(),
         table.numberLabel(),
-        table.tagLabel());
+        table.tagLabel(),
+        table.labelUnit());
   }
 
   private static CategoryInput hiddenIn(CategoryInput column, int offset, Set<Integer> rare) {
