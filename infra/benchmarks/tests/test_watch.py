@@ -266,8 +266,13 @@ def with_fake_tensors(model: Any, x: Tensor) -> Any:
         return model(x).shape
 
 
+def traced_size(model: Any, x: Tensor) -> int:
+    traced = torch.jit.trace(model, x)  # type: ignore[no-untyped-call]
+    return len(list(traced.inlined_graph.nodes()))
+
+
 TRANSFORMS: dict[str, Callable[[Any, Tensor], Any]] = {
-    "trace": lambda model, x: len(list(torch.jit.trace(model, x).inlined_graph.nodes())),
+    "trace": traced_size,
     "script": lambda model, x: torch.jit.script(model)(x).tolist(),
     "export": lambda model, x: graph_size(torch.export.export(model, (x,))),
     "strict export": lambda model, x: graph_size(torch.export.export(model, (x,), strict=True)),

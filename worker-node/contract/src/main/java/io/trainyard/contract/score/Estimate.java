@@ -240,7 +240,8 @@ public record Estimate(
             /* rare= */ null,
             /* sums= */ null,
             /* atThreshold= */ null,
-            cautious.boxes, caveat)
+            cautious.boxes,
+            caveat)
         : this;
   }
 
@@ -262,7 +263,9 @@ public record Estimate(
             null,
             null,
             null,
-            null, boxes, caveat);
+            null,
+            boxes,
+            caveat);
   }
 
   public Estimate withSpan(ForecastSpan forecast) {
