@@ -232,7 +232,7 @@ public enum ImportNote {
   ADDED_IN_PART,
   ADDED_LEFT_OUT,
   ADDED_RELATED(Tone.INFORMS),
-  /** Only older masters say this. */
+  /** Only older datasets have it. */
   ADDED_BEYOND_RANGE,
   ADDED_FAULTY,
   CHANGES_PRESENT,
@@ -270,12 +270,8 @@ public enum ImportNote {
   CELL_RARE,
   CELL_BEYOND_RANGE,
   CELL_FILLED_BEYOND_RANGE,
-  /** Only older masters say this. */
-  CELL_OTHER_UNIT,
   CELL_UNIT_REFUSED,
   CELL_SHARE_OR_PERCENT,
-  /** Only older masters say this. */
-  DATES_SWAPPED,
   DATES_SWAPPED_REFUSED,
   CELL_WITH_ZONE,
   CELL_WITHOUT_ZONE,

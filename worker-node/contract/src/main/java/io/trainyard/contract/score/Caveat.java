@@ -15,6 +15,8 @@ public enum Caveat {
   MIXED_PERIODS,
   /** The error grows within the latest rows, and so will be higher still for later ones. */
   GROWING_ERROR,
+  /** Most backtests of a forecast start in a long pause, which is over now. */
+  AFTER_PAUSE,
   /** Test items that would have flattered the score are not counted, so the estimate holds. */
   LEARNED_NOT_COUNTED;
 

@@ -44,13 +44,7 @@ public final class Assessor {
       return new DetectorAssessor(training, diagnosis, changes).assess();
     }
     ItemPredictor predictor = new ItemPredictor(training);
-    Scorer scorer = training.scorer();
-    List<ScoredPrediction> heldOut =
-        training.heldOut().stream()
-            .map(
-                prediction ->
-                    scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
-            .toList();
+    List<ScoredPrediction> heldOut = training.scorer().scoreHeldOut(training.heldOut());
     Optional<HeldOutEstimate> heldOutEstimate =
         HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, predictor, heldOut));
     return heldOutEstimate.isEmpty()

@@ -73,16 +73,34 @@ record ConformalIntervals(ForecastPreparation model) {
    * the series instead.
    */
   private List<Residual> residuals(List<Backtest> backtests) {
-    Set<List<String>> tested =
-        backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
-    Map<List<String>, Double> latestScale = new HashMap<>();
-    model.history().stream()
-        .filter(series -> tested.contains(series.id()))
-        .forEach(series -> latestScale.put(series.id(), errorScale(Series.of(series))));
+    Map<List<String>, Double> latestScale = latestScales(backtests);
     return backtests.stream()
         .flatMap(
             backtest -> residuals(backtest, latestScale.getOrDefault(backtest.past().id(), 0.0)))
         .toList();
+  }
+
+  /** Returns whether most backtests start in a long pause that is over. */
+  boolean mostlyPaused(List<Backtest> backtests) {
+    Map<List<String>, Double> latestScale = latestScales(backtests);
+    long paused =
+        backtests.stream()
+            .filter(
+                backtest ->
+                    latestScale.getOrDefault(backtest.past().id(), 0.0)
+                        > PAUSE_FACTOR * errorScale(backtest.past()))
+            .count();
+    return 2 * paused > backtests.size();
+  }
+
+  private Map<List<String>, Double> latestScales(List<Backtest> backtests) {
+    Set<List<String>> tested =
+        backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
+    Map<List<String>, Double> scales = new HashMap<>();
+    model.history().stream()
+        .filter(series -> tested.contains(series.id()))
+        .forEach(series -> scales.put(series.id(), errorScale(Series.of(series))));
+    return scales;
   }
 
   /**

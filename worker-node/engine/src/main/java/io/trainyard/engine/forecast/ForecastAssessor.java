@@ -5,6 +5,7 @@ import io.trainyard.contract.forecast.ForecastBlend;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Caveat;
 import io.trainyard.data.forecast.EndedSeries;
 import io.trainyard.data.forecast.Series;
 import io.trainyard.engine.kind.InferenceModel;
@@ -45,11 +46,15 @@ record ForecastAssessor(ForecastPreparation forecast) {
     return new WholeTablePredictor.Assessed(
         blended,
         Assessment.ofForecast(
-            metrics.estimate(),
-            new ForecastFindings(blended, all, metrics).of(shock),
-            metrics.members(weights),
-            drawn,
-            metrics.series(horizonTotals.areMeaningful() ? totals : Map.of())),
+                metrics.estimate(),
+                new ForecastFindings(blended, all, metrics).of(shock),
+                metrics.members(weights),
+                drawn,
+                metrics.series(horizonTotals.areMeaningful() ? totals : Map.of()))
+            .withCaveat(
+                new ConformalIntervals(forecast).mostlyPaused(backtests)
+                    ? Caveat.AFTER_PAUSE
+                    : null),
         metrics.errors());
   }
 

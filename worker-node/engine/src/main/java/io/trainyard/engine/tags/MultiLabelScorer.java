@@ -9,7 +9,9 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.TagRates;
+import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.ItemPosition;
 import io.trainyard.engine.targets.NaiveBaseline;
 import io.trainyard.engine.targets.ScoredPrediction;
@@ -19,6 +21,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,6 +40,11 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
 
   /** A tag with fewer items may be missed by chance, or is a typo that the preview has reported. */
   private static final int MIN_ITEMS_OF_MISSED_TAG = 5;
+
+  private static final int THRESHOLD_FOLDS = 5;
+
+  /** Thresholds that were fitted to more items score no better on them than on new items. */
+  private static final int MAX_CROSS_FITTED_ITEMS = 5_000;
 
   @SuppressWarnings("ArrayRecordComponent") // They are never compared.
   record TagPrediction(
@@ -91,6 +99,38 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
       predicted.set(tag, probabilities[tag] >= calibration.plattScaling(tag).threshold());
     }
     return new TagPrediction(position, setOf(label), predicted, probabilities);
+  }
+
+  /** An item that helped to choose the thresholds is scored with thresholds chosen without it. */
+  @Override
+  public List<ScoredPrediction> scoreHeldOut(List<HeldOutPrediction> heldOut) {
+    boolean fittedToTest =
+        heldOut.stream().allMatch(item -> item.split() == Split.TEST)
+            || heldOut.stream().anyMatch(item -> item.split() == Split.TEST && item.fold() > 0);
+    Predicate<HeldOutPrediction> isFitted = item -> fittedToTest || item.split() != Split.TEST;
+    List<HeldOutPrediction> fitted = heldOut.stream().filter(isFitted).toList();
+    if (fitted.size() > MAX_CROSS_FITTED_ITEMS
+        || fitted.stream().map(MultiLabelScorer::foldOf).distinct().count() < 2) {
+      return Scorer.super.scoreHeldOut(heldOut);
+    }
+    List<Scorer> scorers =
+        IntStream.range(0, THRESHOLD_FOLDS).mapToObj(fold -> fittedWithout(fold, fitted)).toList();
+    return heldOut.stream()
+        .map(
+            item ->
+                (isFitted.test(item) ? scorers.get(foldOf(item)) : this)
+                    .score(item.position(), item.label(), item.outputs()))
+        .toList();
+  }
+
+  private Scorer fittedWithout(int fold, List<HeldOutPrediction> items) {
+    List<HeldOutPrediction> others = items.stream().filter(item -> foldOf(item) != fold).toList();
+    return new MultiLabelScorer(
+        tagNames, new Calibration(null, null, MultiLabelCalibrator.fit(others)));
+  }
+
+  private static int foldOf(HeldOutPrediction item) {
+    return (int) (item.index() % THRESHOLD_FOLDS);
   }
 
   @Override

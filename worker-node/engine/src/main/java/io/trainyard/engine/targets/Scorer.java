@@ -40,6 +40,13 @@ public interface Scorer {
    */
   ScoredPrediction score(ItemPosition position, double[] label, float[] outputs);
 
+  /** Scores all held-out predictions of a model, in their order. */
+  default List<ScoredPrediction> scoreHeldOut(List<HeldOutPrediction> heldOut) {
+    return heldOut.stream()
+        .map(item -> score(item.position(), item.label(), item.outputs()))
+        .toList();
+  }
+
   /** Returns the error of predicting one label where the other is correct. */
   double labelDistance(double[] label, double[] other);
 

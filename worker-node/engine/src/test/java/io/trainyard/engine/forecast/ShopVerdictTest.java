@@ -143,6 +143,11 @@ class ShopVerdictTest {
     double[] widths = ranges.halfWidths(shop, ranges.fitMargins(verdict(shop).backtests()));
 
     assertThat(widths[HORIZON - 1]).isBetween(least, 300.0);
+    assertThat(ranges.mostlyPaused(verdict(shop).backtests())).isTrue();
+    assertThat(
+            new ConformalIntervals(model(List.of(usual), ReadingOptions.Combine.SUM))
+                .mostlyPaused(verdict(usual).backtests()))
+        .isFalse();
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.trainyard.engine.targets.PlattScaling;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -152,5 +153,49 @@ class MultiLabelTargetTest {
     double[][] labels = {{1, 0}, {1, 1}, {0, 0}};
 
     assertThat(TWO.strata(3, item -> labels[item])).containsExactly(0, 1, 2);
+  }
+
+  @Test
+  void thresholdsThatFitTheHeldOutItemsDoNotFlatterTheF1() {
+    MultiLabelTarget target = new MultiLabelTarget(20);
+    List<String> names = IntStream.range(0, 20).mapToObj(tag -> "t" + tag).toList();
+    Random random = new Random(3);
+    double flattery = 0;
+    double error = 0;
+    for (int round = 0; round < 40; round++) {
+      List<HeldOutPrediction> few = weakPredictions(random, 40);
+      Scorer scorer =
+          target.scorer(names, new Calibration(null, null, MultiLabelCalibrator.fit(few)));
+      double onNewItems = f1(scorer, weakPredictions(random, 1000));
+      flattery += (f1(scorer, few) - onNewItems) / 40;
+      error += (scorer.estimate(scorer.scoreHeldOut(few), 40).value() - onNewItems) / 40;
+    }
+
+    assertThat(flattery).isGreaterThan(0.02);
+    assertThat(error).isCloseTo(0, within(0.015));
+  }
+
+  private static double f1(Scorer scorer, List<HeldOutPrediction> items) {
+    return scorer
+        .estimate(
+            items.stream()
+                .map(item -> scorer.score(item.position(), item.label(), item.outputs()))
+                .toList(),
+            items.size())
+        .value();
+  }
+
+  private static List<HeldOutPrediction> weakPredictions(Random random, int items) {
+    List<HeldOutPrediction> predictions = new ArrayList<>();
+    for (int item = 0; item < items; item++) {
+      double[] label = new double[20];
+      float[] outputs = new float[20];
+      for (int tag = 0; tag < 20; tag++) {
+        label[tag] = random.nextInt(5) == 0 ? 1 : 0;
+        outputs[tag] = (float) (0.2 + 0.1 * label[tag] + 0.3 * random.nextDouble());
+      }
+      predictions.add(new HeldOutPrediction(Split.TRAINING, item, label, outputs));
+    }
+    return predictions;
   }
 }

@@ -37,6 +37,9 @@ public record StoredModelOnnxWriter(
     WeightsSource weights,
     Function<String, Optional<StoredItems>> datasets)
     implements ModelService.OnnxWriter {
+  private static final String RARE_CATEGORIES_UNKNOWN =
+      "This model does not know which of its categories are so rare that they could point to a"
+          + " person, and its dataset is not stored. Import the dataset, or train the model again.";
 
   @Override
   public void write(String modelId, @Nullable Double threshold, OutputStream out)
@@ -89,7 +92,7 @@ public record StoredModelOnnxWriter(
             .map(NoveltyDetector::columns)
             .map(ColumnRanges::rareFeatures)
             .or(() -> datasets.apply(provenance.datasetId()).map(rows -> countRare(table, rows)))
-            .orElse(List.of());
+            .orElseThrow(() -> new OnnxRefusedException(RARE_CATEGORIES_UNKNOWN));
     return model.with(provenance.withPreparation(RareCategories.hiddenIn(table, Set.copyOf(rare))));
   }
 

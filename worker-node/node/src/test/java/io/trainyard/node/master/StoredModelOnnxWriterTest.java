@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.node.dataset.StoredItems;
 import io.trainyard.node.dataset.VersionsFixture;
 import io.trainyard.node.master.predict.SmallModel;
@@ -59,6 +60,12 @@ class StoredModelOnnxWriterTest extends VersionsFixture {
     assertThat(out.toString(StandardCharsets.ISO_8859_1))
         .contains("Bonn", "Kiel", "fewer than three")
         .doesNotContain("Once", "Twice", "Lone");
+    StoredModelOnnxWriter withoutDataset =
+        new StoredModelOnnxWriter(
+            exporter.files(), exporter.preparations(), exporter.weights(), id -> Optional.empty());
+    assertThatThrownBy(() -> withoutDataset.write("m", null, out))
+        .isInstanceOf(OnnxRefusedException.class)
+        .hasMessageContaining("Import the dataset");
   }
 
   @Test
