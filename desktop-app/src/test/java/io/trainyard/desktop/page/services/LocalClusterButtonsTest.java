@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LocalClusterButtonsTest {
   @ParameterizedTest
   @CsvSource({
-    "embedded, All runs pause.",
-    "default, All runs pause.",
-    "joined, All runs continue on the other computers."
+    "embedded, All trainings pause.",
+    "default, All trainings pause.",
+    "joined, All trainings continue on the other computers."
   })
   void saysWhatAStopDoesToTheRuns(String topology, String sentence) {
     LocalClusterStatus status =
@@ -35,6 +35,6 @@ class LocalClusterButtonsTest {
             null);
 
     assertThat(LocalClusterButtons.stopWarning(new Translations(Language.ENGLISH), status))
-        .contains(sentence);
+        .contains(sentence, "Queued scripts on this computer end");
   }
 }

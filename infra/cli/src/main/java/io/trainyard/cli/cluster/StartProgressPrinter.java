@@ -57,7 +57,7 @@ final class StartProgressPrinter implements LocalStart.Listener {
     print(
         "Stopping "
             + LocalClusterStatusPrinter.name(other.isEmbedded())
-            + "; active runs continue after the next start ...");
+            + "; active trainings continue after the next start ...");
   }
 
   @Override

@@ -134,6 +134,7 @@ public final class LocalStart {
     if (running.isPresent()) {
       checkRedis(plan);
       listener.stopping(running.get());
+      new RunningScripts(wanted.home()).stopNotice().ifPresent(listener::note);
       DowntimeFile.withoutJob(Restart.like(running.get())).write(wanted.home());
       new LocalClusterShutdown(supervisor).shutDown();
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class InterruptedWorkTest {
   private static final int BACKUP_STEPS = 7;
   private static final int BACKUP_COMMITTED = 5;
-  private static final int RESTORE_STEPS = 17;
+  private static final int RESTORE_STEPS = 18;
   private static final int RESTORE_COMMITTED = 9;
   private static final Restart RAN = new Restart("default", 3, Map.of("master-1", 5010), 2);
 

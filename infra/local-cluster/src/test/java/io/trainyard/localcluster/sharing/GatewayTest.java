@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.Map;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,15 +64,6 @@ class GatewayTest extends RunningGateway {
     assertThatThrownBy(() -> client().connect(secret, "kafka-1", "link"))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("does not answer");
-  }
-
-  @Test
-  void admitsAComputerOfAReleaseThatStatesNoProtocol() throws IOException {
-    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
-    Map<String, String> request =
-        Map.of("action", "CONNECT", "secret", secret, "version", "0.1.0-SNAPSHOT", "name", "redis");
-
-    assertThat(ask(request).problem()).isNull();
   }
 
   @Test

@@ -111,6 +111,11 @@ public sealed interface Preparation
     return Optional.empty();
   }
 
+  /** Returns this table if one of its inputs is a category. */
+  default Optional<TablePreparation> tableWithCategories() {
+    return Optional.empty();
+  }
+
   /** Returns whether a table can hold its pictures, one in each row. */
   default boolean takesPicturesInTables() {
     return false;

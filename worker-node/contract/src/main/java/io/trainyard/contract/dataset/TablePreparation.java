@@ -165,6 +165,17 @@ public record TablePreparation(
   }
 
   @Override
+  public Optional<TablePreparation> tableWithCategories() {
+    return Optional.of(this)
+        .filter(table -> inputs.stream().anyMatch(InputColumn.CategoryInput.class::isInstance));
+  }
+
+  public TablePreparation withInputs(List<InputColumn> others) {
+    return new TablePreparation(
+        others, columns, header, classColumn, delimiter, texts, numberLabel, tagLabel, labelUnit);
+  }
+
+  @Override
   public Preparation withNumberLabel(NumberLabel scale) {
     return new TablePreparation(
         inputs, columns, header, classColumn, delimiter, texts, scale, tagLabel, labelUnit);

@@ -67,11 +67,11 @@ class UnreadAnnotationsTest extends AnnotatedFixture {
         Arguments.of(
             "a.json",
             coco("\"bbox\":[1,2,3,4]").replace("'id':#", "'id':0"),
-            "a.json has ids that each stand for several entries of “images” (1, such as 0)"),
+            "a.json has ids that each stand for several entries of \"images\" (1, such as 0)"),
         Arguments.of(
             "a.json",
             coco("\"bbox\":[1,2,3,4]").replace("'nut'}", "'nut'},{'id':1.0,'name':'tin'}"),
-            "a.json has ids that each stand for several entries of “categories” (1, such as 1)"),
+            "a.json has ids that each stand for several entries of \"categories\" (1, such as 1)"),
         Arguments.of("#.txt", "nut 10 10 40 30", "0.txt line 1 is not the number of a class"));
   }
 

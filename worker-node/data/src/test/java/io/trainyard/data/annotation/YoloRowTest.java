@@ -36,7 +36,7 @@ class YoloRowTest {
   @Test
   void aClassNumberWithTwoNamesIsRefused() {
     assertThatThrownBy(() -> YoloNames.ofYaml("names:\n  0: jar\n  1: tin\n  0: lid\n"))
-        .hasMessageContaining("“names” (1, such as 0)");
+        .hasMessageContaining("\"names\" (1, such as 0)");
   }
 
   @ParameterizedTest

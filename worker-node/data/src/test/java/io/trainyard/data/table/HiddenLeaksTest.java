@@ -45,6 +45,8 @@ class HiddenLeaksTest extends TableSplitsFixture {
 
     assertThat(result.codes()).containsExactly("ROWS_GROUPED");
     assertThat(result.together(i -> i % 60)).isTrue();
+    assertThat(read(patients(column, id -> "" + (1000 + id)), "split=random").together(i -> i % 60))
+        .isTrue();
   }
 
   @ParameterizedTest

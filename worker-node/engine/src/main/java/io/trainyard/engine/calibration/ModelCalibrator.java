@@ -64,7 +64,7 @@ public final class ModelCalibrator {
   private static ModelProvenance calibratedProvenance(
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck)
       throws IOException {
-    if (job.groups().byTime()) {
+    if (job.groups().byTime() && !job.layout().target().calibrationChangesScore()) {
       return model.provenance().with(job.layout().target().calibrate(latest(job, heldOut)));
     }
     List<HeldOutPrediction> outOfFold =

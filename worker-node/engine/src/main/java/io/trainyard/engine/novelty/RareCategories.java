@@ -53,16 +53,7 @@ public final class RareCategories {
           input instanceof CategoryInput category ? hiddenIn(category, offset, rare) : input);
       offset += input.size();
     }
-    return new TablePreparation(
-        inputs,
-        table.columns(),
-        table.header(),
-        table.classColumn(),
-        table.delimiter(),
-        table.texts(),
-        table.numberLabel(),
-        table.tagLabel(),
-        table.labelUnit());
+    return table.withInputs(inputs);
   }
 
   private static CategoryInput hiddenIn(CategoryInput column, int offset, Set<Integer> rare) {

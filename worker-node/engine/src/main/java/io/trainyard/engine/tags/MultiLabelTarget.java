@@ -136,6 +136,11 @@ public record MultiLabelTarget(int outputSize) implements ItemTarget {
   }
 
   @Override
+  public boolean calibrationChangesScore() {
+    return true;
+  }
+
+  @Override
   public Calibration calibrateEnsemble(
       List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     return new Calibration(null, null, MultiLabelCalibrator.fit(outOfFold));

@@ -121,4 +121,9 @@ public interface Target {
     }
     return evaluator.result();
   }
+
+  /** Returns whether a calibration to the test items would flatter the score on them. */
+  default boolean calibrationChangesScore() {
+    return false;
+  }
 }

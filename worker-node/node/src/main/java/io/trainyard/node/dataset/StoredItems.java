@@ -16,6 +16,7 @@ import io.trainyard.node.dataset.loading.SplitChunks;
 import io.trainyard.node.dataset.version.VersionItems;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -168,5 +170,16 @@ public final class StoredItems {
       held.remove(held.keySet().iterator().next());
     }
     return chunk;
+  }
+
+  /** Returns whether a test item is in the group of an item that models learn from. */
+  public boolean testsLearnedGroups() {
+    ItemGroups groups = groups();
+    IntUnaryOperator groupAt = position -> groups.groupOf(Split.TRAINING, position);
+    BitSet learned = new BitSet();
+    IntStream.concat(positions(Split.TRAINING), positions(Split.VALIDATION))
+        .map(groupAt)
+        .forEach(learned::set);
+    return positions(Split.TEST).map(groupAt).anyMatch(learned::get);
   }
 }

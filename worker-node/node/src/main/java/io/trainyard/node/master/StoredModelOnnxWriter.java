@@ -65,9 +65,7 @@ public record StoredModelOnnxWriter(
             return false;
           }
           try {
-            ModelProvenance shown =
-                withoutRareCategories(ModelFile.readParameters(file)).provenance();
-            ModelWithEncoderExport.write(file, preparations.apply(shown), weights, out);
+            ModelWithEncoderExport.write(file, preparations.apply(provenance), weights, out);
             return true;
           } catch (OnnxRefusedException noEncoderGraph) {
             // The download of such a model is its stored file.
@@ -83,8 +81,11 @@ public record StoredModelOnnxWriter(
 
   private ModelParameters withoutRareCategories(ModelParameters model) {
     ModelProvenance provenance = model.provenance();
-    if (!(provenance.preparation() instanceof TablePreparation table)
-        || !RareCategories.anyIn(table.inputs())) {
+    TablePreparation table =
+        Optional.ofNullable(provenance.preparation())
+            .flatMap(Preparation::tableWithCategories)
+            .orElse(null);
+    if (table == null) {
       return model;
     }
     List<Integer> rare =

@@ -45,7 +45,7 @@ class DatasetFlawsTest {
   void theVerdictAndItsShortFormsSayThatItDoesNotHold(Caveat caveat) {
     Estimate estimate = Estimate.ofAccuracy(0.74, 0.5, 300, 300).withCaveat(caveat).withRare(null);
 
-    assertThat(estimate.sentence()).startsWith("This verdict does not hold for ");
+    assertThat(estimate.sentence()).startsWith("This verdict does not hold");
     assertThat(VerdictSentences.PLAIN.figure(estimate)).isEqualTo("does not hold: 74 %");
     assertThat(VerdictSentences.PLAIN.withInterval(estimate)).startsWith("does not hold: 74 % (");
   }

@@ -2,7 +2,12 @@ package io.trainyard.node.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.Addition;
+import io.trainyard.contract.dataset.Correction;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.data.item.FoldAssignment;
@@ -151,5 +156,21 @@ class RelatedItemsTest extends VersionsFixture {
     assertThat(places(second, clip -> clip.file().replaceAll(".*/|_.*", "")).values())
         .hasSize(6)
         .allMatch(places -> places.size() == 1);
+  }
+
+  @Test
+  void aVersionWithoutTheRepeatedTestRowsIsNoLongerSuspected() throws IOException {
+    UploadedFile test =
+        text("test.csv", "who,x,label\nC1,0.5,b\nC2,0.25,a\nC900,0.75,a\nC901,0.125,b\n");
+    StoredItems first = store(visits("who", 60, 3), test, Map.of("group", "who", "label", "label"));
+    assertThat(first.testsLearnedGroups()).isTrue();
+    ObjectNode view = (ObjectNode) Json.tree(Json.bytes(versions.get(0)));
+    view.putArray("warnings").add(ImportNote.IDS_TESTED.sentence(2, 4, "who", "C1"));
+    versions.set(0, Json.read(Json.bytes(view), DatasetView.class));
+    Correction one = new Correction(null, null, "test.csv", 2L, "leaveOut", null);
+    Correction other = new Correction(null, null, "test.csv", 3L, "leaveOut", null);
+
+    assertThat(make(1, correct(one)).orElseThrow().details().warnings()).hasSize(1);
+    assertThat(make(1, correct(one, other)).orElseThrow().details().warnings()).isEmpty();
   }
 }

@@ -59,7 +59,7 @@ class UploadDigestTest {
 
     assertThat(fingerprint(new Content.Csv(new UploadedFile(file, "t.csv"), null)))
         .as(CHANGED)
-        .isEqualTo("75a939334960341eea1d0324c8ce0283e940f3ef958af2733b53e74a2dedc5e1");
+        .isEqualTo("cdbbe9224998ae750ed8c3970fec91d3975c39a3032d7fca5ad18cc90036de69");
   }
 
   @Test

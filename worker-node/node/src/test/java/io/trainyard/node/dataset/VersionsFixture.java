@@ -62,10 +62,15 @@ public abstract class VersionsFixture {
   public List<String> notes = List.of();
 
   public StoredItems store(UploadedFile file, Map<String, String> options) throws IOException {
+    return store(file, null, options);
+  }
+
+  StoredItems store(UploadedFile file, @Nullable UploadedFile test, Map<String, String> options)
+      throws IOException {
     Content content =
         file.name().endsWith(".zip")
-            ? new Content.Pictures(file, null)
-            : new Content.Csv(file, null);
+            ? new Content.Pictures(file, test)
+            : new Content.Csv(file, test);
     UploadParser parser = new UploadParser(new FreeDiskCheck(new StagingConfig(folder, 0)));
     try (ParsedDataset read =
         parser.read(new DatasetUpload("d", content, UploadOptions.of(options)), scratch())) {

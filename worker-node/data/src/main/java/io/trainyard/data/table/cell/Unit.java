@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * number without a unit is in the unit of its column.
  *
  * @param sign empty if the unit is unknown
- * @param certain false if it is only a hint, which says nothing about cells of another quantity:
- *     the column price_kg may have euros
+ * @param certain false if it is only a hint, which says nothing about money in a column with a
+ *     physical unit, or the reverse: the column price_kg may have euros
  */
 public record Unit(String sign, boolean certain) {
   public static final Unit NONE = new Unit("", false);
@@ -137,7 +137,7 @@ public record Unit(String sign, boolean certain) {
         return (value * from + zeroOf(given) - zeroOf(sign)) / to;
       }
     }
-    return certain || (isMoney(given) && isMoney(sign)) ? Double.NaN : value;
+    return certain || (isKnown(given) && isMoney(given) == isMoney(sign)) ? Double.NaN : value;
   }
 
   private static double zeroOf(String sign) {

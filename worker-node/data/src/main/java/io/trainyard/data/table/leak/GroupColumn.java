@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.SplitKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.column.CodeDetection;
@@ -37,7 +38,7 @@ record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWar
     if (asked != null) {
       return asked.equals(UploadOptions.NO_GROUP) ? NONE : ofId(named(table, asked), List.of());
     }
-    if (table.options().split() != null) {
+    if (table.options().split() == SplitKind.TIME) {
       return NONE;
     }
     GroupColumn ids =

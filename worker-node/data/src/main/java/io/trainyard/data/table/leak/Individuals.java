@@ -132,7 +132,7 @@ final class Individuals {
     double limit = limit(named, key.size() + constant.size() > 1, groups);
     double within = difference(groups, row -> groups[row]);
     double any = difference(groups, row -> row - 1);
-    if (within >= limit * any || hasCoarseRule(key, within / any + TIGHT)) {
+    if (within >= limit * any || hasCoarseRule(key, within / any + TIGHT, Groups.count(groups))) {
       return Optional.empty();
     }
     double nearest =
@@ -171,7 +171,7 @@ final class Individuals {
   }
 
   /** Returns whether a part of the key, which only sorts the rows into kinds, gives the label. */
-  private boolean hasCoarseRule(List<Integer> key, double tolerated) {
+  private boolean hasCoarseRule(List<Integer> key, double tolerated, int individuals) {
     for (int column : key) {
       int[] groups = new int[sample.rows()];
       for (int kept : without(key, column)) {
@@ -180,7 +180,9 @@ final class Individuals {
       int[] coarser = groups;
       if (difference(coarser, row -> coarser[row])
           <= tolerated * difference(coarser, row -> row - 1)) {
-        return isCoarse(coarser) || hasCoarseRule(without(key, column), tolerated);
+        // Among few individuals, two of the same age are already a large group, but no kind.
+        boolean kinds = isCoarse(coarser) && 2 * Groups.count(coarser) <= individuals;
+        return kinds || hasCoarseRule(without(key, column), tolerated, individuals);
       }
     }
     return false;

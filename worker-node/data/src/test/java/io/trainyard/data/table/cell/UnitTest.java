@@ -1,9 +1,9 @@
 package io.trainyard.data.table.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.data.staging.ParsedDataset;
@@ -32,8 +32,8 @@ class UnitTest {
     List<String> signs = CellWords.units();
     int converted = 0;
     for (int i = 0; i < 5_000; i++) {
-      Unit from = new Unit(signs.get(random.nextInt(signs.size())), true);
-      Unit to = new Unit(signs.get(random.nextInt(signs.size())), true);
+      Unit from = new Unit(Unit.signOf("1 " + signs.get(random.nextInt(signs.size()))), true);
+      Unit to = new Unit(Unit.signOf("1 " + signs.get(random.nextInt(signs.size()))), true);
       double value = (random.nextInt(200_000) - 100_000) / 100.0;
       String cell = value + (random.nextBoolean() ? " " : "") + from.sign();
 
@@ -55,6 +55,7 @@ class UnitTest {
     "price_eur, $5, NaN",
     "price_eur, 5 €, 5",
     "price_kg, 5 €, 5",
+    "weight_kg, 180 cm, NaN",
     "fat_per_kg, 5 g, 5",
     "pause_min, 5 s, 5",
     "weight, 5 lb, 5"
@@ -78,25 +79,24 @@ class UnitTest {
   @Test
   void aTrainingRowInAnotherCurrencyIsFaulty() throws IOException {
     try (ParsedDataset read = new TableFixture(folder).read(table(i -> i == 3 ? "$7" : i + " €"))) {
-      assertThat(read.warnings())
-          .anyMatch(
-              note ->
-                  note.startsWith("1 of 60 items were faulty")
-                      && note.contains(
-                          "line 5, column size has \"$7\", which cannot be converted to €"));
+      assertThat(read.firstFaults())
+          .containsExactly(
+              DatasetFault.ofLine(
+                  "table.csv", 5, "size", ImportNote.FAULT_UNIT.sentence("$7", "€")));
     }
   }
 
   @Test
-  void aTestTableInAnotherCurrencyIsRefused() throws IOException {
+  void allRowsOfATestTableInAnotherCurrencyAreFaulty() throws IOException {
     TableFixture tables = new TableFixture(folder);
     var training = tables.file("train.csv", table(i -> i + " €"));
     var test =
         tables.file(
             "test.csv", table(i -> "$" + i).lines().limit(11).collect(Collectors.joining("\n")));
 
-    assertThatThrownBy(() -> tables.read(training, Optional.of(test)).close())
-        .hasMessageContaining("cannot be converted to €");
+    try (ParsedDataset read = tables.read(training, Optional.of(test))) {
+      assertThat(read.faultCount()).isEqualTo(10);
+    }
   }
 
   private static String table(IntFunction<String> size) {

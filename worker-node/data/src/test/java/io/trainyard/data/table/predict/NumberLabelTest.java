@@ -91,7 +91,7 @@ class NumberLabelTest {
   void numbersThatAreNoQuantityNeverBecomeHundredsOfClasses() throws IOException {
     String words = table(200, i -> i % 2 == 0 ? "on request" : 1000 + i);
 
-    assertThatThrownBy(() -> read(200, i -> i % 90 + (i % 2 == 0 ? " kg" : " g")))
+    assertThatThrownBy(() -> read(200, i -> i % 90 + (i % 2 == 0 ? " kg" : " cm")))
         .hasMessageContaining("different units");
     assertThatThrownBy(() -> read(200, i -> i % 90 + (i % 2 == 0 ? "k" : "M")))
         .hasMessageContaining("plain numbers");

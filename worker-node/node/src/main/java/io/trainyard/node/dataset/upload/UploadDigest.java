@@ -17,8 +17,8 @@ public final class UploadDigest {
   // The number is the version of the reader. Increase it if the reader prepares the same files in
   // another way than before: they are then read again, and become another dataset.
   private static final String IDX = "upload/3/";
-  private static final String TABLE = "csv/12/";
-  private static final String PICTURES = "pictures/9/";
+  private static final String TABLE = "csv/13/";
+  private static final String PICTURES = "pictures/10/";
 
   private UploadDigest() {}
 

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.item.IndexedItems;
@@ -127,7 +128,7 @@ final class VersionLayout implements IndexedItems {
   /** Returns the parent's preparation, with a scale that covers the labels. Adds its warnings. */
   @Nullable Preparation preparation(List<String> warnings) {
     Preparation old = before.preparation();
-    NumberLabel scale = NumberLabel.of(old);
+    NumberLabel scale = LabelType.of(before).numberScale().orElse(null);
     if (old == null || scale == null) {
       return old;
     }

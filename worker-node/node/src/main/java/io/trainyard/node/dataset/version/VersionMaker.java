@@ -50,6 +50,14 @@ public record VersionMaker(
           ImportNote.SIMILAR_CLASSES,
           ImportNote.EQUAL_ITEMS_OTHER_CLASS);
 
+  private static final Set<ImportNote> ABOUT_TEST_ITEMS =
+      EnumSet.of(
+          ImportNote.EQUAL_ITEMS_TESTED,
+          ImportNote.NEAR_COPIES_TESTED,
+          ImportNote.IDS_TESTED,
+          ImportNote.SPEAKERS_TESTED,
+          ImportNote.PERSONS_TESTED);
+
   public record Made(PackedDataset packed, DatasetDetails details, List<String> notes) {}
 
   /**
@@ -100,6 +108,10 @@ public record VersionMaker(
               .pack(info, layout.preparation(notes), scratch);
       // What the first upload found about the classes may no longer be true.
       List<String> warnings = NoteCodes.without(ABOUT_CLASSES, parent.warnings());
+      if (plan.parent().testsLearnedGroups()
+          && !new StoredItems(packed.manifest(), blobs).testsLearnedGroups()) {
+        warnings = NoteCodes.without(ABOUT_TEST_ITEMS, warnings);
+      }
       return Optional.of(
           new Made(
               packed,

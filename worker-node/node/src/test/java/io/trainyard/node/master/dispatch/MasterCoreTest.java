@@ -17,46 +17,25 @@ import io.trainyard.contract.journal.JournalEvent.PauseRequested;
 import io.trainyard.contract.journal.JournalEvent.PriorityChanged;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptLimits;
-import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Task;
-import io.trainyard.node.master.InMemoryJournal;
-import io.trainyard.node.master.ManualTimer;
 import io.trainyard.node.master.TestHeartbeat;
 import io.trainyard.node.messaging.KafkaLogAppender;
 import io.trainyard.node.run.EndReasons;
-import io.trainyard.node.run.JournalEntry;
-import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.run.StateExplanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class MasterCoreTest {
-  private static final Duration TICK = Duration.ofSeconds(1);
-
-  private final ManualTimer timer = new ManualTimer();
-  private final InMemoryJournal journal = new InMemoryJournal();
-  private final RunScenario scenario = journal.scenario;
-  private final List<Task> tasks = new ArrayList<>();
-  private final List<Heartbeat.Probe> probesInFlight = new ArrayList<>();
-  private final Owner one = scenario.worker("worker-1");
-  private WeightsReadiness.Answer weights = new WeightsReadiness.Answer.Ready();
-  private MasterCore core = master("first");
-
+class MasterCoreTest extends MasterCoreFixture {
   @Test
   void opensAnAttemptOfTheFirstQueuedRunOnAFreeWorker() {
     scenario.submitted("a").submitted("b").then(new PriorityChanged("b", 5));
@@ -93,12 +72,6 @@ class MasterCoreTest {
     core.tick();
 
     assertThat(tasks).extracting(Task::failure).containsExactly(error);
-  }
-
-  private RunScenario submitWithEncoder(String runId) {
-    Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 1, Map.of("encoder", "resnet18"));
-    RunSpec spec = new RunSpec(ModelType.MLP, "photos", settings, null, List.of());
-    return scenario.then(JournalEvent.Submitted.of(runId, spec, "hash"));
   }
 
   @Test
@@ -148,10 +121,10 @@ class MasterCoreTest {
   void attemptThatNobodyClaimsExpires() {
     scenario.submitted("a").opened("a", 1);
 
-    advanceSilently(15);
+    advance(15);
     assertThat(journal.appended).isEmpty();
 
-    advanceSilently(2);
+    advance(2);
     assertThat(journal.appended).contains(new ClaimExpired("a", 1));
   }
 
@@ -160,10 +133,10 @@ class MasterCoreTest {
     scenario.running("a", one);
     receive(TestHeartbeat.of(one).busy());
 
-    advanceSilently(12);
+    advance(12);
     assertThat(journal.appended).isEmpty();
 
-    advanceSilently(1);
+    advance(1);
     assertThat(journal.appended)
         .containsExactly(new AttemptLost("a", 1, one, EndReasons.NO_HEARTBEATS));
   }
@@ -173,12 +146,12 @@ class MasterCoreTest {
     int patience = (int) ScriptLimits.WORKER_PATIENCE.toSeconds();
     scenario.script("a", "alice", 0).opened("a", 1).claimed("a", one);
 
-    advanceSilently(patience);
+    advance(patience);
     advance(2, one);
-    advanceSilently(patience);
+    advance(patience);
     assertThat(journal.appended).isEmpty();
 
-    advanceSilently(20);
+    advance(20);
     assertThat(journal.appended)
         .containsExactly(new AttemptLost("a", 1, one, EndReasons.NO_HEARTBEATS));
   }
@@ -186,14 +159,14 @@ class MasterCoreTest {
   @Test
   void stalledMasterSendsOneProbeAndTakesNoRunAway() {
     scenario.running("a", one);
-    advanceSilently(10);
+    advance(10);
     timer.pass(Duration.ofSeconds(60));
 
     core.tick();
     assertThat(probesInFlight).hasSize(1);
-    advanceSilently(3);
+    advance(3);
     receive(TestHeartbeat.of(one).busy());
-    advanceSilently(10);
+    advance(10);
 
     assertThat(journal.appended).isEmpty();
     assertThat(core.probeGaps()).isEqualTo(1);
@@ -247,7 +220,7 @@ class MasterCoreTest {
     scenario.running("a", one);
     core = master("second");
 
-    advanceSilently(20);
+    advance(20);
 
     assertThat(journal.appended)
         .containsExactly(new AttemptLost("a", 1, one, EndReasons.CLUSTER_RESTARTED));
@@ -295,7 +268,7 @@ class MasterCoreTest {
   void aCancelWaitsAMinuteForItsCheckpoint() {
     scenario.running("a", one);
     core = master("second");
-    advanceSilently(2);
+    advance(2);
     scenario.then(new CancelRequested("a"));
     RunProgress saving = new RunProgress("a", 1, RunProgress.Phase.SAVING, 1, 2, 5, 9, null, null);
 
@@ -314,7 +287,7 @@ class MasterCoreTest {
     Owner two = scenario.worker("worker-2");
     scenario.running("a", one).running("b", two);
     core = master("second");
-    advanceSilently(2);
+    advance(2);
     scenario.then(new CancelRequested("a")).then(new PauseRequested("b"));
 
     advance(15, one, two);
@@ -354,58 +327,8 @@ class MasterCoreTest {
     journal.upgradeNeeded = true;
     receive(TestHeartbeat.of(one));
 
-    advanceSilently(30);
+    advance(30);
 
     assertThat(journal.appended).isEmpty();
-  }
-
-  private MasterCore master(String id) {
-    return new MasterCore(
-        id,
-        new MasterDependencies(
-            journal,
-            timer,
-            (partition, task) -> {
-              tasks.add(task);
-              return CompletableFuture.completedFuture(null);
-            },
-            (masterId, number, offset) -> {
-              probesInFlight.add(new Heartbeat.Probe(masterId, number, offset, Instant.EPOCH));
-              return CompletableFuture.completedFuture(null);
-            },
-            ref -> new DatasetReadiness.Answer.Ready("dataset of " + ref),
-            (run, encoder) -> weights,
-            () -> 0,
-            () -> false));
-  }
-
-  private void receive(TestHeartbeat testHeartbeat) {
-    core.onHeartbeat(testHeartbeat.build(), Instant.EPOCH);
-  }
-
-  private void apply(JournalEvent event) {
-    scenario.then(event);
-    long offset = scenario.registry().offset();
-    core.onJournalEntry(
-        new JournalEntry(offset, Instant.EPOCH, event), scenario.decision(), scenario.registry());
-  }
-
-  /** Ticks once a second; probes return within that second. */
-  private void advanceSilently(int count) {
-    advance(count);
-  }
-
-  private void advance(int count, Owner... alive) {
-    for (int i = 0; i < count; i++) {
-      timer.pass(TICK);
-      core.tick();
-      List<Heartbeat.Probe> read = List.copyOf(probesInFlight);
-      probesInFlight.clear();
-      read.forEach(probe -> core.onHeartbeat(probe, Instant.EPOCH));
-      for (Owner owner : alive) {
-        receive(TestHeartbeat.of(owner).busy());
-      }
-      core.tick();
-    }
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.node.master.predict;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -76,7 +77,11 @@ class MarkedCellsTest {
     assertThat(new String(stored, ISO_8859_1)).containsPattern(CELL);
 
     assertNoItem(Json.bytes(predictions(stored).inputs("run")));
-    assertNoItem(onnx(stored));
+    if (name.equals("texts")) {
+      assertNoItem(onnx(stored));
+    } else {
+      assertThatThrownBy(() -> onnx(stored)).hasMessageContaining("its dataset is not stored");
+    }
     assertNoItem(download(stored));
   }
 
