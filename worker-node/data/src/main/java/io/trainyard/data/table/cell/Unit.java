@@ -74,7 +74,7 @@ public record Unit(String sign, boolean certain) {
           .toList();
 
   private static final double FREEZING_FAHRENHEIT = 32;
-  private static final Pattern SIGN = Pattern.compile("[\\p{L}\\p{Sc}°%‰][\\p{L}\\p{Sc}/²]*");
+  private static final Pattern SIGN = Pattern.compile("[\\p{L}\\p{Sc}°%‰][\\p{L}\\p{Sc}/².]*");
 
   /** Matches weight_kg and Weight (g), but no rate such as fat_per_kg, and not time_min. */
   private static final Pattern IN_NAME =
