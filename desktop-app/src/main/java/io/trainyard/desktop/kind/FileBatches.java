@@ -25,10 +25,6 @@ public record FileBatches(
   /** A batch is small, so that predictions arrive steadily. */
   public static final int BATCH = 40;
 
-  public FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Translations texts) {
-    this(ask, texts, BATCH);
-  }
-
   /**
    * Answers the files until the task is cancelled. Blocks.
    *
@@ -73,6 +69,6 @@ public record FileBatches(
 
   public static ItemPrediction refused(Path file, TrainyardException refusal, Translations texts) {
     String error = FailureMessage.happened(texts, refusal.problem());
-    return new ItemPrediction(String.valueOf(file.getFileName()), List.of(), null, error);
+    return ItemPrediction.ofClass(String.valueOf(file.getFileName()), List.of(), null, error);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.PointSeries.Axis;
+import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ class DrawnLossTest {
   }
 
   private static Metric point(int sequence, int iteration, double loss) {
-    return new Metric.Iteration(
+    return SampleRecords.iteration(
         "r", 1, sequence, "w", 1, 1, iteration, 20_000, loss, 1, Instant.EPOCH);
   }
 

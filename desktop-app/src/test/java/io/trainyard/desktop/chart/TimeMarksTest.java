@@ -17,7 +17,7 @@ class TimeMarksTest {
 
   private static ClusterEvent event(String sentence, long from, long to) {
     return new ClusterEvent(
-        "NEWER", "redis", START.plusSeconds(from), START.plusSeconds(to), sentence);
+        "NEWER", "redis", START.plusSeconds(from), START.plusSeconds(to), sentence, null);
   }
 
   @Test

@@ -63,7 +63,7 @@ class ServiceProblemsTest {
 
   @Test
   void leavesTheLossOfAllWorkersToTheCluster() throws Exception {
-    Dependency none = new Dependency("workers", Health.State.DEGRADED, null, "No worker.");
+    Dependency none = Dependency.of("workers", Health.State.DEGRADED, null, "No worker.");
     assertThat(problems(none, worker("worker-1", "LOST")))
         .containsExactly("Problem mit den Workern", "No worker.");
   }
@@ -71,7 +71,8 @@ class ServiceProblemsTest {
   /** Titles and texts of the boxes. */
   private static List<String> problems(Dependency service, WorkerView... workers) throws Exception {
     Health health =
-        new Health(Health.State.DEGRADED, "master-1", "master", "1", 1, List.of(service));
+        new Health(
+            Health.State.DEGRADED, "master-1", "master", "1", 1, List.of(service), null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(workers), List.of(), 0, 0);
     return WindowThread.get(
         () ->
@@ -84,6 +85,6 @@ class ServiceProblemsTest {
   }
 
   private static WorkerView worker(String id, String status) {
-    return new WorkerView(status, id, "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null);
+    return new WorkerView(status, id, "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, null, null);
   }
 }

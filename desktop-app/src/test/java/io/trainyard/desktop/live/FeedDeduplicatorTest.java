@@ -7,6 +7,7 @@ import io.trainyard.contract.telemetry.LiveDataStart;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.live.FeedStatus.Source;
+import io.trainyard.desktop.page.SampleRecords;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -122,7 +123,7 @@ class FeedDeduplicatorTest {
   }
 
   private static Metric point(int attempt, long sequence, Instant at) {
-    return new Metric.Iteration("r", attempt, sequence, "w", 1, 1, sequence, 9, 1, 1, at);
+    return SampleRecords.iteration("r", attempt, sequence, "w", 1, 1, sequence, 9, 1, 1, at);
   }
 
   private final class RecordingListener implements FeedListener {

@@ -27,6 +27,7 @@ import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.live.FeedStatus.Source;
 import io.trainyard.desktop.live.RunDataReader.Location;
+import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.page.run.TestMaster;
@@ -76,7 +77,7 @@ class RunFeedTest {
           brokers::at,
           Duration.ofMillis(1));
 
-  private volatile Object history = new MetricHistory("r", 0, points(1, 3));
+  private volatile Object history = new MetricHistory("r", 0, points(1, 3), null);
 
   @BeforeEach
   void serve() throws IOException {
@@ -231,7 +232,7 @@ class RunFeedTest {
   private static List<Metric> points(long from, long to) {
     return LongStream.rangeClosed(from, to)
         .<Metric>mapToObj(
-            i -> new Metric.Iteration("r", 1, i, "w", 1, 1, i, 9, 1, 1, Instant.EPOCH))
+            i -> SampleRecords.iteration("r", 1, i, "w", 1, 1, i, 9, 1, 1, Instant.EPOCH))
         .toList();
   }
 

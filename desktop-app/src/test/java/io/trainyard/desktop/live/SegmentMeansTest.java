@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.desktop.page.SampleRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,6 +57,6 @@ class SegmentMeansTest {
   }
 
   private static Metric.Iteration point(long number, double loss) {
-    return new Metric.Iteration("r", 1, number, "w", 1, 1, number, 9, loss, 1, Instant.EPOCH);
+    return SampleRecords.iteration("r", 1, number, "w", 1, 1, number, 9, loss, 1, Instant.EPOCH);
   }
 }

@@ -51,14 +51,14 @@ public final class SampleOptions {
     return options(
         dataset(DatasetManifest.IMAGE_CLASSIFICATION, List.of(224, 224, 3), List.of()),
         Encoder.DINOV2_SMALL,
-        new ModelDefaultsView(ModelType.CNN, cnn, null));
+        new ModelDefaultsView(ModelType.CNN, cnn, null, null));
   }
 
   public static ModelOptions texts() {
     return options(
         dataset(DatasetManifest.TABULAR_CLASSIFICATION, List.of(1), List.of("review")),
         Encoder.MINILM,
-        new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures."));
+        new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures.", null));
   }
 
   public static ModelOptions table() {
@@ -66,7 +66,7 @@ public final class SampleOptions {
     return new ModelOptions(
         table,
         List.of(),
-        new Recommendation(ModelType.MLP, TabularRecipe.defaultsFor(table), CHOICE),
+        new Recommendation(ModelType.MLP, TabularRecipe.defaultsFor(table), CHOICE, null),
         null,
         List.of(applicable(ModelType.MLP, Encoder.NONE, false, "recipe trees patience folds")),
         DEPENDENT);
@@ -91,7 +91,7 @@ public final class SampleOptions {
         dataset,
         List.of(),
         longTraining(),
-        new ExpectedTimes(300, Map.of()),
+        new ExpectedTimes(300, Map.of(), Map.of(), null),
         List.of(applicable(ModelType.CNN, Encoder.NONE, false, "mirror time")),
         new DatasetDefaultsView.Rules(DEPENDENT));
   }
@@ -100,7 +100,7 @@ public final class SampleOptions {
     return new ModelOptions(
         dataset,
         List.of(cnn),
-        new Recommendation(ModelType.MLP, Hyperparameters.defaultsOf(best, dataset), CHOICE),
+        new Recommendation(ModelType.MLP, Hyperparameters.defaultsOf(best, dataset), CHOICE, null),
         null,
         withEncoders(best.input()),
         DEPENDENT);
@@ -150,7 +150,15 @@ public final class SampleOptions {
         kind,
         List.of(),
         List.of(),
-        texts);
+        texts,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** The photos under another name, stored so many seconds after the first dataset. */

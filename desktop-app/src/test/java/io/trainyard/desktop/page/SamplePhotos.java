@@ -38,6 +38,7 @@ public final class SamplePhotos {
         List.of(),
         IntStream.range(0, 10 * classes.length)
             .mapToObj(i -> ItemSample.picture(classes[i % classes.length], png(i)))
-            .toList());
+            .toList(),
+        List.of());
   }
 }

@@ -42,8 +42,8 @@ class ClusterConditionTest {
             Health.State.DOWN,
             List.of(worker("worker-1", "LOST", null)),
             List.of(),
-            new Health.Dependency("workers", Health.State.DEGRADED, null, "No worker."),
-            new Health.Dependency("kafka", Health.State.DOWN, null, "No broker."));
+            Health.Dependency.of("workers", Health.State.DEGRADED, null, "No worker."),
+            Health.Dependency.of("kafka", Health.State.DOWN, null, "No broker."));
 
     assertThat(condition())
         .isEqualTo(new ClusterCondition(StatusTone.DANGER, "Down", "Problem with messaging"));
@@ -56,7 +56,7 @@ class ClusterConditionTest {
         Health.State.DEGRADED,
         List.of(),
         List.of(),
-        new Health.Dependency("redis", Health.State.DOWN, null, "Down."));
+        Health.Dependency.of("redis", Health.State.DOWN, null, "Down."));
 
     assertThat(condition())
         .isEqualTo(new ClusterCondition(StatusTone.WARNING, "Degraded", "Problem with the cache"));
@@ -84,7 +84,7 @@ class ClusterConditionTest {
       List<WorkerView> workers,
       List<RunView> runs,
       Health.Dependency... checks) {
-    Health health = new Health(state, "master", "master", "1", 1, List.of(checks));
+    Health health = new Health(state, "master", "master", "1", 1, List.of(checks), null, null);
     ClusterView view = new ClusterView(state.name(), "1", health, workers, List.of(), 0, 0);
     connection.setSnapshot(
         new ClusterSnapshot(
@@ -104,6 +104,7 @@ class ClusterConditionTest {
   }
 
   private static WorkerView worker(String id, String status, @Nullable String helped) {
-    return new WorkerView(status, id, "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, helped);
+    return new WorkerView(
+        status, id, "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, helped, null);
   }
 }

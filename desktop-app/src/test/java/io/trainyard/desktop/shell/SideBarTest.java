@@ -41,9 +41,13 @@ class SideBarTest {
   private List<String> textsWith(String... states) throws Exception {
     List<WorkerView> workers =
         Stream.of(states)
-            .map(s -> new WorkerView(s, "w", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null))
+            .map(
+                s ->
+                    new WorkerView(
+                        s, "w", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, null, null))
             .toList();
-    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    Health health =
+        new Health(Health.State.UP, "master-1", "master", "1", 1, List.of(), null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, workers, List.of(), 0, 0);
     try (TestMaster master = new TestMaster()) {
       FakeConnection connection = new FakeConnection(master.client());

@@ -24,7 +24,7 @@ class EstimateTextsTest {
 
   @Test
   void listsShowTheRoundedEstimateOrElseTheTestScore() {
-    Estimate error = new Estimate("error", 12_437, 11_000, 14_000, 41_000, 300, null, null);
+    Estimate error = Estimate.of("error", 12_437, 11_000, 14_000, 41_000, 300, null, null);
 
     assertThat(english.figure(error, null)).isEqualTo("off by 12,400");
     assertThat(german.figure(error, null)).isEqualTo("um 12.400 daneben");
@@ -36,7 +36,7 @@ class EstimateTextsTest {
     for (Estimate estimate :
         List.of(
             Estimate.ofAccuracy(0.9893, 0.1135, 10_000, 10_000),
-            new Estimate("error", 12_400, 11_000, 14_000, 41_000, 300, null, null))) {
+            Estimate.of("error", 12_400, 11_000, 14_000, 41_000, 300, null, null))) {
       assertThat(english.expectation(estimate) + " " + english.baseline(estimate))
           .isEqualTo(estimate.sentence());
     }
@@ -74,11 +74,12 @@ class EstimateTextsTest {
   @Test
   void aModelIsDescribedAsItAnswersNow() {
     Estimate without =
-        Estimate.ofAccuracy(0.96, 0.96, 1000, 1000).withRare(new RareClass("ill", 0.7, 0.1, 0.043));
+        Estimate.ofAccuracy(0.96, 0.96, 1000, 1000)
+            .withRare(new RareClass("ill", 0.7, 0.1, 0.043, null));
     Estimate with =
         without.withThreshold(
             Estimate.ofAccuracy(0.8, 0.96, 1000, 1000)
-                .withRare(new RareClass("ill", 0.5, 0.2, null)));
+                .withRare(new RareClass("ill", 0.5, 0.2, null, null)));
     EstimateTexts words = new EstimateTexts(new Translations(Language.ENGLISH));
 
     assertThat(words.figure(without, null)).isEqualTo("misses most cases");
@@ -91,7 +92,8 @@ class EstimateTextsTest {
   @Test
   void oneRareClassAmongManyLeavesTheAccuracyInLists() {
     Estimate faces =
-        Estimate.ofAccuracy(0.52, 0.25, 400, 400).withRare(new RareClass("disgust", 0, 0, null));
+        Estimate.ofAccuracy(0.52, 0.25, 400, 400)
+            .withRare(new RareClass("disgust", 0, 0, null, null));
 
     assertThat(new EstimateTexts(new Translations(Language.ENGLISH)).figure(faces, null))
         .startsWith("52");

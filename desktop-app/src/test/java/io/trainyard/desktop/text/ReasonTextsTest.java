@@ -85,7 +85,9 @@ class ReasonTextsTest {
             ReasonTexts.of(
                 GERMAN, new ModelDefaultsView(ModelType.CNN, null, "It does not.", small)))
         .contains("Mit den Filtern 32,64 brauchen Bilder mindestens 10 Zeilen und Spalten.");
-    assertThat(ReasonTexts.of(GERMAN, new ModelDefaultsView(ModelType.CNN, null, "It does not.")))
+    assertThat(
+            ReasonTexts.of(
+                GERMAN, new ModelDefaultsView(ModelType.CNN, null, "It does not.", null)))
         .contains("It does not.");
   }
 

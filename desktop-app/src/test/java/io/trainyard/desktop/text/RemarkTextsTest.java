@@ -54,6 +54,8 @@ class RemarkTextsTest {
         notes,
         null,
         unfamiliar,
-        List.of(cells));
+        List.of(cells),
+        null,
+        null);
   }
 }

@@ -109,7 +109,7 @@ class RunTextsTest {
   @Test
   void showsTheEncodingInPlaceOfTheIterations() {
     RunProgress loading =
-        new RunProgress("a", 1, RunProgress.Phase.LOADING, 0, 5, 0, 0, null, null)
+        RunProgress.ofOneWorker("a", 1, RunProgress.Phase.LOADING, 0, 5, 0, 0, null, null)
             .withEncoding(new EncodingProgress(30, 120, 9L));
     RunView run = SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", loading));
 

@@ -162,7 +162,7 @@ class ClientCommandsTest {
       throws IOException {
     byte[] bytes = "model".getBytes(UTF_8);
     String id = "9372c470eeadd5ecd9c3c74c2b3cb633f8e2f2fad799250a0f70d652b6b825e4";
-    cluster.on("/api/v1/models", new ModelList(List.of(model(id))));
+    cluster.on("/api/v1/models", ModelList.of(List.of(model(id))));
     cluster.on(
         "/api/v1/models/" + id + "/content",
         exchange -> {
@@ -185,7 +185,7 @@ class ClientCommandsTest {
     Problem unknown =
         TrainyardException.ofField(ErrorCode.INVALID_REQUEST, "withoutItems", "No such parameter.")
             .problem();
-    cluster.on("/api/v1/models", new ModelList(List.of(model(id))));
+    cluster.on("/api/v1/models", ModelList.of(List.of(model(id))));
     cluster.on(
         "/api/v1/models/" + id + "/content",
         exchange -> {
@@ -273,6 +273,10 @@ class ClientCommandsTest {
         225_034,
         5,
         CommandTestCluster.NOW,
-        List.of("production"));
+        List.of("production"),
+        null,
+        null,
+        null,
+        null);
   }
 }

@@ -73,7 +73,17 @@ public final class ExampleRuns {
         withBestEpoch(result(), 1),
         run.error(),
         run.attempts(),
-        run.origin());
+        run.origin(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static RunResult withBestEpoch(RunResult result, int epoch) {
@@ -91,11 +101,17 @@ public final class ExampleRuns {
         result.imagesPerSecond(),
         result.seconds(),
         result.workers(),
-        epoch);
+        epoch,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of());
   }
 
   public static RunView failed(String id) {
-    RunError error = new RunError("DIVERGED", "The loss became infinite\u001b[2J at iteration 7.");
+    RunError error = RunError.of("DIVERGED", "The loss became infinite\u001b[2J at iteration 7.");
     return run(id, null, RunState.FAILED, error.message(), null, error);
   }
 
@@ -124,7 +140,7 @@ public final class ExampleRuns {
         plain.submittedAt(),
         null,
         null,
-        new Checkpoint("c".repeat(64), 2_702_336, 1, 430, 0.9779),
+        new Checkpoint("c".repeat(64), 2_702_336, 1, 430, 0.9779, null, null),
         List.of(
             new Steering(SteerKey.LEARNING_RATE, 0.0005, 7, at, 512L),
             new Steering(SteerKey.EPOCHS, 4, 8, at, null),
@@ -135,6 +151,16 @@ public final class ExampleRuns {
         List.of(
             new AttemptView(1, "worker-1", "LOST", "was killed", at, at, at, 0L, 430L, null, null),
             new AttemptView(2, "worker-2", "CANCELLED", null, at, at, at, 430L, 600L, null, null)),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -176,6 +202,12 @@ public final class ExampleRuns {
         null,
         null,
         result == null ? null : 1,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -192,6 +224,14 @@ public final class ExampleRuns {
         0.0391,
         List.of(List.of(4000, 100), List.of(29, 5871)),
         3140.4,
-        new PhaseTimes(1.2, 35, 2.1, 1, 0.2));
+        new PhaseTimes(1.2, 35, 2.1, 1, 0.2),
+        null,
+        null,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of());
   }
 }

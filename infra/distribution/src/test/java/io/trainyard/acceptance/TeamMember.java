@@ -7,6 +7,7 @@ import io.trainyard.client.DatasetFiles;
 import io.trainyard.client.NewDataset;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.run.ModelType;
@@ -63,7 +64,27 @@ record TeamMember(TestCluster cluster, String name, String token, TrainyardClien
 
   private static NewDataset table(String name, Path file) {
     return DatasetFiles.of(name, file, null)
-        .with(new UploadOptions("fruit", null, null, null, null, false, null, 0));
+        .with(
+            new UploadOptions(
+                "fruit",
+                null,
+                null,
+                null,
+                null,
+                false,
+                null,
+                0,
+                null,
+                null,
+                Map.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                null,
+                SeriesOptions.NONE,
+                null,
+                Map.of()));
   }
 
   RunView train(String dataset, String run) {

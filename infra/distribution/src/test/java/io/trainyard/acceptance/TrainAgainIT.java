@@ -193,7 +193,7 @@ class TrainAgainIT {
 
   private RunView again(RunView run, String dataset) {
     CloneRequest changes =
-        new CloneRequest(null, dataset, null, null, null, null, null, null, null, null);
+        new CloneRequest(null, dataset, null, null, null, null, null, null, null, null, Map.of());
     return awaitSuccess(client.runs().vary(run.runId(), changes).runId());
   }
 

@@ -86,7 +86,8 @@ class FrozenProcessIT extends FaultTest {
                 List.of(cluster.processes().address(worker)),
                 cluster.token(),
                 Duration.ofSeconds(1),
-                Duration.ofSeconds(2)));
+                Duration.ofSeconds(2),
+                null));
     try {
       return client.cluster().status().run() == null;
     } catch (TrainyardException e) {

@@ -132,7 +132,7 @@ final class UnsupervisedNode implements AutoCloseable {
   TrainyardClient client() {
     Duration timeout = Duration.ofSeconds(10);
     return new TrainyardClient(
-        new ClientConfig(List.of(address), cluster.token(), timeout, timeout));
+        new ClientConfig(List.of(address), cluster.token(), timeout, timeout, null));
   }
 
   /** The value of a metric without labels. */

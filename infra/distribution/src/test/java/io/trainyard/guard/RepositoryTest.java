@@ -19,10 +19,8 @@ class RepositoryTest {
   private static final int MAX_LINES = 400;
   private static final int MAX_FILES = 35;
 
-  /** Released lists of constants, records or constructors, which cannot be split. */
-  private static final Set<String> LISTS =
-      Set.of(
-          "ImportNote.java", "JournalEvent.java", "Metric.java", "ReasonCode.java", "RunView.java");
+  /** Lists of constants, which cannot be split. */
+  private static final Set<String> LISTS = Set.of("ImportNote.java", "ReasonCode.java");
 
   private static final Path ROOT = root();
 

@@ -33,11 +33,6 @@ public record ClientConfig(
     addresses.forEach(ClientConfig::check);
   }
 
-  public ClientConfig(
-      List<URI> addresses, String token, Duration connectTimeout, Duration callTimeout) {
-    this(addresses, token, connectTimeout, callTimeout, null);
-  }
-
   /** Creates a configuration for the gateway of a shared cluster, at addresses with https. */
   public static ClientConfig pinned(List<URI> addresses, String token, String fingerprint) {
     if (!addresses.stream().allMatch(address -> "https".equals(address.getScheme()))) {
@@ -48,7 +43,7 @@ public record ClientConfig(
 
   /** Creates a configuration with the default time limits. */
   public static ClientConfig of(List<URI> addresses, String token) {
-    return new ClientConfig(addresses, token, CONNECT, CALL);
+    return new ClientConfig(addresses, token, CONNECT, CALL, null);
   }
 
   private static void check(URI address) {

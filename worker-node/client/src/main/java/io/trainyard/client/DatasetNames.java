@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param all every name of every stored dataset
  */
 public record DatasetNames(Map<String, String> byId, Set<String> all) {
-  public static final DatasetNames NONE = new DatasetNames(Map.of());
+  public static final DatasetNames NONE = DatasetNames.of(Map.of());
 
   /** Short, because people wait for the names and can do without them. */
   private static final Duration LIMIT = Duration.ofSeconds(2);
@@ -39,8 +39,8 @@ public record DatasetNames(Map<String, String> byId, Set<String> all) {
   }
 
   /** Names of datasets that have one each. */
-  public DatasetNames(Map<String, String> byId) {
-    this(byId, Set.copyOf(byId.values()));
+  public static DatasetNames of(Map<String, String> byId) {
+    return new DatasetNames(byId, Set.copyOf(byId.values()));
   }
 
   public static DatasetNames of(List<DatasetView> datasets) {

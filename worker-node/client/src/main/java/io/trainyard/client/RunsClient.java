@@ -156,7 +156,7 @@ public final class RunsClient {
 
   /** Continues an ended run: creates a new run from its model or checkpoint for more epochs. */
   public RunView proceed(String runId, int epochs) {
-    return proceed(runId, new ContinueRequest(epochs));
+    return proceed(runId, new ContinueRequest(epochs, null));
   }
 
   /** Like {@link #proceed(String, int)}, also from the best network instead of the last one. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DatasetNamesTest {
   private static final String ID = "53b9e828".repeat(8);
 
-  private final DatasetNames names = new DatasetNames(Map.of(ID, "flowers"));
+  private final DatasetNames names = DatasetNames.of(Map.of(ID, "flowers"));
 
   @Test
   void showsTheNameForAnId() {

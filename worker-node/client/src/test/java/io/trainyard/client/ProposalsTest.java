@@ -20,7 +20,7 @@ class ProposalsTest {
         of(
             classes("sure", 0.9, 0.05),
             classes("least confident", 0.4, 0.1),
-            new ItemPrediction("damaged", List.of(), null, "It is no picture."),
+            ItemPrediction.ofClass("damaged", List.of(), null, "It is no picture."),
             classes("chosen by a threshold", 0.2, 0.8),
             classes("close", 0.5, 0.45));
 
@@ -47,11 +47,22 @@ class ProposalsTest {
   private static List<Proposal> of(ItemPrediction... items) {
     return Proposals.of(
         new PredictionList(
-            List.of(items), List.of(), "run", null, ModelType.MLP, Stage.FINAL, "", 1, 1, 1, true));
+            List.of(items),
+            List.of(),
+            "run",
+            null,
+            ModelType.MLP,
+            Stage.FINAL,
+            "",
+            1,
+            1,
+            1,
+            true,
+            List.of()));
   }
 
   private static ItemPrediction classes(String item, double cat, double dog) {
-    return new ItemPrediction(
+    return ItemPrediction.ofClass(
         item,
         List.of(new ClassProbability(0, "cat", cat), new ClassProbability(1, "dog", dog)),
         null,
@@ -60,11 +71,11 @@ class ProposalsTest {
 
   private static ItemPrediction tags(double probability, String... given) {
     PredictedTags tags = new PredictedTags(List.of(given), probability);
-    return new ItemPrediction("", List.of(), null, null, null, null, null, null, tags);
+    return new ItemPrediction("", List.of(), null, null, null, null, null, null, tags, null);
   }
 
   private static ItemPrediction number(double value) {
     PredictedNumber number = new PredictedNumber(value, value - 1, value + 1);
-    return new ItemPrediction("", List.of(), null, null, number, null, null, null);
+    return new ItemPrediction("", List.of(), null, null, number, null, null, null, null, null);
   }
 }

@@ -48,7 +48,7 @@ public final class StubNode implements AutoCloseable {
   public static TrainyardClient client(URI... addresses) {
     ClientConfig config =
         new ClientConfig(
-            List.of(addresses), "secret", Duration.ofSeconds(10), Duration.ofSeconds(30));
+            List.of(addresses), "secret", Duration.ofSeconds(10), Duration.ofSeconds(30), null);
     return new TrainyardClient(config, delay -> CompletableFuture.completedFuture(null));
   }
 

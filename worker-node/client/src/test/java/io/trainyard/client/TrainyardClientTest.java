@@ -40,7 +40,7 @@ class TrainyardClientTest {
   private static final SubmitAnswer ACCEPTED =
       new SubmitAnswer("run1", "accepted", RunState.QUEUED, "/api/v1/runs/run1", "/logs/stream");
   private static final StoreAnswer STORED =
-      new StoreAnswer("stored", "d", "own", "upload", false, 10, 1, 100, 50, 1, 0.5);
+      new StoreAnswer("stored", "d", "own", "upload", false, 10, 1, 100, 50, 1, 0.5, null, null);
 
   private final StubNode node = new StubNode();
 
@@ -73,7 +73,25 @@ class TrainyardClientTest {
 
   private static Metric metric(long sequence) {
     return new Metric.Iteration(
-        "r", 1, sequence, "w", 1, 1, sequence, 9, 0.5, 900, Instant.parse("2026-11-23T12:00:00Z"));
+        "r",
+        1,
+        sequence,
+        "w",
+        1,
+        1,
+        sequence,
+        9,
+        0.5,
+        900,
+        Instant.parse("2026-11-23T12:00:00Z"),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   @Test
@@ -81,7 +99,7 @@ class TrainyardClientTest {
     List<Metric> sent = List.of(metric(1), metric(2), metric(3));
     node.on(
         "/api/v1/runs/r/metrics",
-        exchange -> StubNode.json(exchange, 200, new MetricHistory("r", 0, sent)));
+        exchange -> StubNode.json(exchange, 200, new MetricHistory("r", 0, sent, null)));
     List<Metric> received = new ArrayList<>();
 
     node.client().runs().forEachMetric("r", received::add);
@@ -91,7 +109,7 @@ class TrainyardClientTest {
 
   @Test
   void failsIfTheMetricsOfARunEndTooEarly() {
-    byte[] json = Json.bytes(new MetricHistory("r", 0, List.of(metric(1), metric(2))));
+    byte[] json = Json.bytes(new MetricHistory("r", 0, List.of(metric(1), metric(2)), null));
     node.on(
         "/api/v1/runs/r/metrics",
         exchange -> {
@@ -186,7 +204,8 @@ class TrainyardClientTest {
 
   @Test
   void readsTheHealthOfANodeThatIsDown() {
-    Health down = new Health(Health.State.DOWN, "master-1", "master", "1", 1, List.of());
+    Health down =
+        new Health(Health.State.DOWN, "master-1", "master", "1", 1, List.of(), null, null);
     node.on("/health", exchange -> StubNode.json(exchange, 503, down));
 
     assertThat(node.client().cluster().health()).isEqualTo(down);

@@ -38,7 +38,7 @@ class DataKindsTest {
     Upload upload =
         new Upload(
             Upload.SentAs.ARCHIVE,
-            new DatasetFile(zip, "upload.zip"),
+            DatasetFile.of(zip, "upload.zip"),
             Optional.empty(),
             UploadOptions.NONE,
             folder,

@@ -218,7 +218,10 @@ final class MasterNode {
         Runtime.getRuntime().availableProcessors(),
         memory,
         null,
-        ComputeThreads.shared().limit());
+        ComputeThreads.shared().limit(),
+        null,
+        null,
+        null);
   }
 
   private void startMonitor(Monitor monitor, HealthProbe health, Workers workers) {

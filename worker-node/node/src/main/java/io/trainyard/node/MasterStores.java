@@ -271,8 +271,7 @@ final class MasterStores {
             downloader),
         SyntheticDigitDataset.likeMnist(),
         this::usersOf,
-        new StagingConfig(
-            config.dataDir().resolve("staging"), StagingConfig.DEFAULT_MIN_FREE_BYTES),
+        StagingConfig.of(config.dataDir().resolve("staging"), StagingConfig.DEFAULT_MIN_FREE_BYTES),
         limit::checkRoomFor,
         shared.clock());
   }

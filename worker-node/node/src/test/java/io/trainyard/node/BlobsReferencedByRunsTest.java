@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BlobsReferencedByRunsTest {
-  private static final Checkpoint SAVED = new Checkpoint("c", 7, 2, 16, 0.9);
+  private static final Checkpoint SAVED = new Checkpoint("c", 7, 2, 16, 0.9, null, null);
 
   private final RunScenario scenario = new RunScenario();
   private final LaggingJournal journal = new LaggingJournal();

@@ -54,7 +54,7 @@ class DroppedCheckpointFinderTest {
   }
 
   private static Checkpoint checkpoint(long iteration, @Nullable Double accuracy) {
-    return new Checkpoint("c" + iteration, 100, 1, iteration, accuracy);
+    return new Checkpoint("c" + iteration, 100, 1, iteration, accuracy, null, null);
   }
 
   @Test
@@ -81,10 +81,12 @@ class DroppedCheckpointFinderTest {
   @Test
   void leavesOutWhatAnEndedRunKeptBecauseANewRunOrAnExportMayUseIt() {
     save(10, 20);
-    apply(new Failed("a", 1, owner, new RunError("DIVERGED", "the loss is NaN"), 25));
+    apply(new Failed("a", 1, owner, RunError.of("DIVERGED", "the loss is NaN"), 25));
     apply(new Removed("a"));
     Lineage parent = new Lineage("a", Lineage.Kind.CONTINUE);
-    apply(new Submitted("b", RunScenario.spec(), "hash", parent, checkpoint(20, null), null));
+    apply(
+        new Submitted(
+            "b", RunScenario.spec(), "hash", parent, checkpoint(20, null), null, null, null));
 
     assertThat(dropped.ids()).containsExactly("c10");
   }

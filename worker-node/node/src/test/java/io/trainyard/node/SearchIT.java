@@ -32,6 +32,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -75,7 +76,8 @@ class SearchIT {
   }
 
   private static SearchRequest request() {
-    TaskRequest run = new TaskRequest(null, 9, null, null, null, null, "Digits", null, null);
+    TaskRequest run =
+        new TaskRequest(null, 9, null, null, null, null, "Digits", null, null, Map.of());
     return new SearchRequest("mlp", Map.of("learningRate", "0.0001..0.01"), 10, null, null, run);
   }
 
@@ -134,7 +136,7 @@ class SearchIT {
                   Partition.HEARTBEATS,
                   master,
                   new Heartbeat.Probe(master, number, offset, Instant.now())),
-          ref -> new DatasetReadiness.Answer.Ready("dataset"),
+          ref -> new DatasetReadiness.Answer.Ready("dataset", List.of()),
           (run, encoder) -> new WeightsReadiness.Answer.Ready(),
           () -> 0,
           () -> false);

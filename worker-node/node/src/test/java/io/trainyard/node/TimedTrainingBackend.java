@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingBackend;
@@ -86,7 +87,7 @@ final class TimedTrainingBackend implements TrainingBackend, AutoCloseable {
     private RunResult result() {
       PhaseTimes times = new PhaseTimes(0, 0, 0, 0, 0);
       String model = "model of " + attemptSpec.runId();
-      return new RunResult(
+      return SampleRecords.runResult(
           model, 1, 1, epoch.get(), epoch.get(), 0, accuracy(), accuracy(), 1, List.of(), 1, times);
     }
 
@@ -119,7 +120,7 @@ final class TimedTrainingBackend implements TrainingBackend, AutoCloseable {
 
     @Override
     public RunProgress progress() {
-      return new RunProgress(
+      return RunProgress.ofOneWorker(
           attemptSpec.runId(),
           attemptSpec.attempt(),
           RunProgress.Phase.TRAINING,

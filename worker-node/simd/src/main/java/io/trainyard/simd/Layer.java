@@ -77,8 +77,10 @@ public interface Layer {
       int @Nullable [] sampledRows) {
 
     /** Creates the only pass of a first step. */
-    public Pass(int firstItem, int batchSize, boolean training, long seed, Splitter splitter) {
-      this(new Position(firstItem, true, true, 0), batchSize, training, seed, splitter, null);
+    public static Pass ofFirstStep(
+        int firstItem, int batchSize, boolean training, long seed, Splitter splitter) {
+      return new Pass(
+          new Position(firstItem, true, true, 0), batchSize, training, seed, splitter, null);
     }
 
     public int firstItem() {

@@ -33,7 +33,7 @@ public final class SimdWarmUp {
     var adam = new Adam(0.9, 0.999, 1e-8, 1);
     var step =
         new OptimizerStep(
-            adam, 0.001, 0, 0, 0, List.of(new OptimizerStep.Group(0, parameterCount, 1)));
+            adam, 0.001, 0, 0, 0, List.of(new OptimizerStep.Group(0, parameterCount, 1, 0)), 1);
     for (int i = 0; i < STEPS; i++) {
       network.trainStep(
           new float[batchSize * units], batchSize, i, (item, logits) -> {}, step, buffers);

@@ -27,8 +27,9 @@ final class SparseMatMul {
    */
   @SuppressWarnings("ArrayRecordComponent")
   private record Slice(float[] values, int[] rowOffsets, int[] starts, int[] ends) {
-    Slice(int rows) {
-      this(new float[rows * DEPTH], new int[rows * DEPTH], new int[rows], new int[rows]);
+    static Slice ofRows(int rows) {
+      return new Slice(
+          new float[rows * DEPTH], new int[rows * DEPTH], new int[rows], new int[rows]);
     }
   }
 
@@ -143,7 +144,7 @@ final class SparseMatMul {
     int panels = (columns - 1) / DEPTH + 1;
     if (panels > slices.length || rows > slices[0].starts.length) {
       slices = new Slice[panels];
-      Arrays.setAll(slices, i -> new Slice(rows));
+      Arrays.setAll(slices, i -> Slice.ofRows(rows));
     }
   }
 

@@ -76,7 +76,7 @@ class BatchImportanceSamplingTest {
     }
     Pass back =
         new BatchImportanceSampling(List.of())
-            .draw(gradients, 2, new Pass(firstItem, ITEMS, true, seed, Splitter.NONE));
+            .draw(gradients, 2, Pass.ofFirstStep(firstItem, ITEMS, true, seed, Splitter.NONE));
     assertThat(back.batchSize()).isPositive();
     double[] sampled = new double[ITEMS];
     for (int item = 0; item < back.batchSize(); item++) {

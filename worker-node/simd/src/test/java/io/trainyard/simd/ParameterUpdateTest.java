@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ParameterUpdateTest {
   private static final int COUNT = 6_000;
   private static final List<Group> GROUPS =
-      List.of(new Group(0, 2_501, 1), new Group(2_501, COUNT, 3));
+      List.of(new Group(0, 2_501, 1, 0), new Group(2_501, COUNT, 3, 0));
 
   private final SplittableRandom random = new SplittableRandom(1);
 
@@ -37,7 +37,7 @@ class ParameterUpdateTest {
     FloatBuffer nativeValues = nativeCopy(values);
     FloatBuffer nativeState = nativeCopy(state);
     for (int i = 0; i < 40; i++) {
-      OptimizerStep step = new OptimizerStep(rule, 0.01, i, 0.01, 0.1, GROUPS);
+      OptimizerStep step = new OptimizerStep(rule, 0.01, i, 0.01, 0.1, GROUPS, 1);
       int first = GROUPS.get(i % 2).first() + random.nextInt(100);
       int length = random.nextInt(1, i % 3 == 0 ? 2_400 : 40);
       float[] gradient = randomFloats(length + 3).array();
@@ -60,7 +60,7 @@ class ParameterUpdateTest {
   void theFirstStepOfAdamIsAsLongAsTheLearningRate() {
     FloatBuffer values = FloatBuffer.allocate(COUNT);
     UpdateRule adam = new Adam(0.9, 0.999, 1e-8, 1);
-    OptimizerStep step = new OptimizerStep(adam, 0.01, 0, 0, 0, GROUPS);
+    OptimizerStep step = new OptimizerStep(adam, 0.01, 0, 0, 0, GROUPS, 1);
 
     new ParameterUpdate(values, FloatBuffer.allocate(2 * COUNT), step, 1)
         .accept(0, new float[] {3, -0.5f}, 0, 2, true);

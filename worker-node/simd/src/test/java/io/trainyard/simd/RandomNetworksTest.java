@@ -113,8 +113,8 @@ class RandomNetworksTest {
       SimdNetwork network = builder.build(threads);
       var buffers =
           new TrainingBuffers(FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
-      var groups = List.of(new OptimizerStep.Group(0, count, 1));
-      var step = new OptimizerStep(new Adam(0.9, 0.999, 1e-8, 1), 1e-3, 0, 0, 0.1, groups);
+      var groups = List.of(new OptimizerStep.Group(0, count, 1, 0));
+      var step = new OptimizerStep(new Adam(0.9, 0.999, 1e-8, 1), 1e-3, 0, 0, 0.1, groups, 1);
       for (float[] batch : batches) {
         network.trainStep(
             batch, batch.length / inputs, 1, (row, out) -> out[0] -= 1, step, buffers);

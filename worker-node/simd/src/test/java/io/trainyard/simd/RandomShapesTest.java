@@ -192,7 +192,8 @@ class RandomShapesTest {
               0,
               0,
               0.1,
-              List.of(new OptimizerStep.Group(0, parameters, 1)));
+              List.of(new OptimizerStep.Group(0, parameters, 1, 0)),
+              1);
       for (float[] batch : batches) {
         assertThat(network.predict(batch, batch.length / inputs)).doesNotContain(Float.NaN);
         network.trainStep(batch, batch.length / inputs, 1, loss, step, buffers);

@@ -54,7 +54,7 @@ class SimdNetworkTest {
   @Test
   void dropoutKeepsItsFractionAndItsMeanAndMasksTheGradientAlike() {
     DropoutLayer layer = new DropoutLayer(10_000, 0.8, 1);
-    Layer.Pass pass = new Layer.Pass(0, 2, true, 5, Splitter.NONE);
+    Layer.Pass pass = Layer.Pass.ofFirstStep(0, 2, true, 5, Splitter.NONE);
 
     Matrix output = layer.forward(ones(), pass);
     Matrix gradInput = layer.backward(ones(), pass, (parameter, piece, from, length, decays) -> {});
@@ -68,7 +68,7 @@ class SimdNetworkTest {
     assertThat(sum).isCloseTo(10_000, within(200.0));
     assertThat(gradInput.row(0)).startsWith(first);
     assertThat(Arrays.copyOf(output.row(1), 10_000)).isNotEqualTo(first);
-    assertThat(layer.forward(ones(), new Layer.Pass(0, 2, false, 5, Splitter.NONE)).row(0))
+    assertThat(layer.forward(ones(), Layer.Pass.ofFirstStep(0, 2, false, 5, Splitter.NONE)).row(0))
         .containsOnly(1);
   }
 
@@ -80,7 +80,7 @@ class SimdNetworkTest {
 
     for (int i = 0; i < 3_000; i++) {
       new ParameterUpdate(
-              parameter, moments, new OptimizerStep(ADAM, 1e-3, i, 0, 0, oneGroup(1)), 1)
+              parameter, moments, new OptimizerStep(ADAM, 1e-3, i, 0, 0, oneGroup(1), 1), 1)
           .accept(0, new float[1], 0, 1, true);
     }
 
@@ -98,7 +98,7 @@ class SimdNetworkTest {
       new ParameterUpdate(
               FloatBuffer.allocate(1),
               moments,
-              new OptimizerStep(quarter, 1e-3, i, 0, 0, oneGroup(1)),
+              new OptimizerStep(quarter, 1e-3, i, 0, 0, oneGroup(1), 1),
               1)
           .accept(0, gradient, 0, 1, true);
     }
@@ -118,7 +118,7 @@ class SimdNetworkTest {
           items,
           i,
           (item, output) -> output[item % 3] -= 1,
-          new OptimizerStep(ADAM, 1e-3, i, 0.01, 0.01, oneGroup(parameters.limit())),
+          new OptimizerStep(ADAM, 1e-3, i, 0.01, 0.01, oneGroup(parameters.limit()), 1),
           buffers);
     }
     assertThat(network.predict(randomFloats(inputs), 1)).doesNotContain(Float.NaN, 0);
@@ -140,6 +140,6 @@ class SimdNetworkTest {
   }
 
   private static List<OptimizerStep.Group> oneGroup(int parameters) {
-    return List.of(new OptimizerStep.Group(0, parameters, 1));
+    return List.of(new OptimizerStep.Group(0, parameters, 1, 0));
   }
 }

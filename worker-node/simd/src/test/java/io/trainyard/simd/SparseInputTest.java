@@ -22,7 +22,7 @@ class SparseInputTest {
       LayerParameters all = new LayerParameters(FloatBuffer.wrap(parameters), 0);
       DenseLayer layer = new DenseLayer(all, inputs, units, false);
       for (double density : new double[] {0.1, 1, 0, 0.05}) {
-        Pass pass = new Pass(0, random.nextInt(100, 150), true, 0, Splitter.NONE);
+        Pass pass = Pass.ofFirstStep(0, random.nextInt(100, 150), true, 0, Splitter.NONE);
         Matrix input = randomFloats(pass.batchSize(), inputs, density);
         assertThat(new SparseInput(all, inputs, units).tryLoad(input, pass)).isEqualTo(density < 1);
 
@@ -34,7 +34,7 @@ class SparseInputTest {
 
   @Test
   void aNumberThatIsNoNumberIsNotSkipped() {
-    Pass pass = new Pass(0, 128, false, 0, Splitter.NONE);
+    Pass pass = Pass.ofFirstStep(0, 128, false, 0, Splitter.NONE);
     Matrix input = randomFloats(128, 9, 0);
     input.row(5)[3] = Float.NaN;
     LayerParameters zeros = new LayerParameters(FloatBuffer.allocate(10 * 128), 0);

@@ -19,7 +19,8 @@ class WeightOrderTest {
   private static final int WEIGHTS = INPUTS * 128;
   private static final int COUNT = WEIGHTS + 128 + 129 * 3;
   private static final List<OptimizerStep.Group> GROUPS =
-      List.of(new OptimizerStep.Group(0, WEIGHTS, 1), new OptimizerStep.Group(WEIGHTS, COUNT, 2));
+      List.of(
+          new OptimizerStep.Group(0, WEIGHTS, 1, 0), new OptimizerStep.Group(WEIGHTS, COUNT, 2, 0));
 
   private final SplittableRandom random = new SplittableRandom(1);
 
@@ -37,7 +38,7 @@ class WeightOrderTest {
 
     for (int i = 0; i < items.length; i++) {
       float[] batch = randomFloats(items[i] * INPUTS, densities[i]);
-      OptimizerStep step = new OptimizerStep(rule, 0.001, i, 0.01, 0.1, GROUPS);
+      OptimizerStep step = new OptimizerStep(rule, 0.001, i, 0.01, 0.1, GROUPS, 1);
       assertThat(reordered.trainAndPredict(batch, step))
           .isEqualTo(plain.trainAndPredict(batch, step));
       differed.add(reordered.values.mismatch(plain.values) >= 0);

@@ -31,7 +31,7 @@ public record HealthCheck(
           long began = System.nanoTime();
           ping.send();
           double millis = (System.nanoTime() - began) / 1e6;
-          return new Health.Dependency(name, Health.State.UP, millis, null);
+          return Health.Dependency.of(name, Health.State.UP, millis, null);
         });
   }
 

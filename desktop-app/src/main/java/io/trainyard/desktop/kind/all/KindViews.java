@@ -80,7 +80,7 @@ public final class KindViews {
 
   /** What a model takes. One without a preparation takes drawings, like those of MNIST. */
   public static ModelItems itemsOf(@Nullable Preparation preparation) {
-    return preparation == null ? new PictureItems(true) : preparation.match(ITEMS);
+    return preparation == null ? new PictureItems(true, false) : preparation.match(ITEMS);
   }
 
   /** Returns nothing if the item is shown as a row of cells. */

@@ -13,10 +13,6 @@ import java.util.List;
 
 /** The pictures that a model takes. If it was trained on drawings, the user can draw one. */
 public record PictureItems(boolean drawable, boolean detects) implements ModelItems {
-  /** The pictures of a model that is no detector. */
-  public PictureItems(boolean drawable) {
-    this(drawable, false);
-  }
 
   @Override
   public boolean hasSimilarItems() {

@@ -25,7 +25,7 @@ record SteeringTexts(Translations texts) {
             .map(
                 setting ->
                     setting.key() == Setting.Key.STEERED
-                        ? new Setting(setting.key(), changes(comparison.outcomes(), find))
+                        ? new Setting(setting.key(), null, changes(comparison.outcomes(), find))
                         : setting)
             .toList();
     return new Comparison(

@@ -55,7 +55,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
   private final List<DatasetEntry.Failed> failed = new ArrayList<>();
   private final Map<String, UploadOptions> options = new HashMap<>();
   private final CoalescingRequest<DatasetListing> listingQuery;
-  private DatasetList stored = new DatasetList(List.of(), List.of());
+  private DatasetList stored = new DatasetList(List.of(), List.of(), null);
   private UploadList stagedUploads = new UploadList(List.of());
   private final Selection selection = new Selection();
   private @Nullable String savedId;

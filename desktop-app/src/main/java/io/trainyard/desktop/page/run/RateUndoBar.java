@@ -58,7 +58,7 @@ final class RateUndoBar extends HBox {
     if (run != null && RateChange.hasDiverged(run)) {
       int left =
           EarlyStopping.plannedEpochs(run) - Objects.requireNonNull(run.checkpoint()).epoch();
-      commands.proceed(List.of(run), new ContinueRequest(Math.max(1, left)));
+      commands.proceed(List.of(run), new ContinueRequest(Math.max(1, left), null));
     } else if (run != null) {
       RateChange.undoable(run)
           .ifPresent(change -> commands.steer(run, new SteerRequest(change.from(), null)));

@@ -29,16 +29,18 @@ record RunMeasure(
     DoubleFunction<String> format,
     Function<RunResult, String> text,
     Comparator<Double> bestFirst) {
-  private RunMeasure(
+  private static RunMeasure ofNumber(
       String label,
       ToDoubleFunction<RunResult> value,
       DoubleFunction<String> format,
       Comparator<Double> bestFirst) {
-    this(label, value, format, result -> format.apply(value.applyAsDouble(result)), bestFirst);
+    return new RunMeasure(
+        label, value, format, result -> format.apply(value.applyAsDouble(result)), bestFirst);
   }
 
   private static RunMeasure ofTest(ScoreTexts scores, ToDoubleFunction<RunResult> value) {
-    return new RunMeasure(scores.get("test"), value, scores::value, scores.metric().bestFirst());
+    return RunMeasure.ofNumber(
+        scores.get("test"), value, scores::value, scores.metric().bestFirst());
   }
 
   private static RunMeasure ofScore(Translations texts, ScoreMetric metric) {
@@ -85,12 +87,12 @@ record RunMeasure(
     LocalFormats formats = texts.formats();
     return Stream.of(
         ofTest(new ScoreTexts(texts, ScoreMetric.LOSS), RunResult::testLoss),
-        new RunMeasure(
+        RunMeasure.ofNumber(
             texts.get("compare.figure.speed"),
             RunResult::imagesPerSecond,
             speed -> formats.integer(Math.round(speed)),
             Comparator.reverseOrder()),
-        new RunMeasure(
+        RunMeasure.ofNumber(
             texts.get("runs.parameters"),
             RunResult::parameters,
             count -> formats.integer(Math.round(count)),

@@ -61,7 +61,8 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
                 models
                     .predictPictures(runId, batch, Invert.AUTO, Fit.AUTO, Proposals.TOP)
                     .predictions(),
-            texts)
+            texts,
+            FileBatches.BATCH)
         .answer(
             byTable.getOrDefault(false, List.of()),
             progress,

@@ -19,7 +19,8 @@ record ClassifiedFile(Path file, ItemPrediction answer) {
       Comparator.comparingDouble(ClassifiedFile::certainty).thenComparing(ClassifiedFile::file);
 
   static ClassifiedFile unanswered(Path file, String error) {
-    return new ClassifiedFile(file, new ItemPrediction(file.toString(), List.of(), null, error));
+    return new ClassifiedFile(
+        file, ItemPrediction.ofClass(file.toString(), List.of(), null, error));
   }
 
   /** Why it could not be classified; null if it was. */

@@ -32,9 +32,6 @@ sealed interface ModelQuestion {
    */
   record FileItem(Supplier<byte[]> file, boolean detects, @Nullable Image shown)
       implements ModelQuestion {
-    FileItem(Supplier<byte[]> file) {
-      this(file, false, null);
-    }
 
     @Override
     public Prediction ask(ModelApi api, String runId) {

@@ -99,7 +99,7 @@ final class TriedModels implements Questions {
 
   @Override
   public void askFile(Supplier<byte[]> file) {
-    ask(new ModelQuestion.FileItem(file));
+    ask(new ModelQuestion.FileItem(file, false, null));
   }
 
   @Override

@@ -30,7 +30,7 @@ class ContinueFieldsTest {
   @Test
   void canStartFromTheBestEpoch() throws Exception {
     ContinueFields fields = fields(5);
-    assertThat(fields.request()).isEqualTo(new ContinueRequest(2));
+    assertThat(fields.request()).isEqualTo(new ContinueRequest(2, null));
     assertThat(fields.fromBest().getText()).isEqualTo("From epoch 5, the best");
 
     WindowThread.get(

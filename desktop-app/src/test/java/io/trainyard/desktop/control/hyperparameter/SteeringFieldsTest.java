@@ -18,7 +18,7 @@ class SteeringFieldsTest {
       SampleRuns.run(
           "a",
           RunState.RUNNING,
-          run -> run.putPOJO("checkpoint", new Checkpoint("c", 9, 2, 400, null)));
+          run -> run.putPOJO("checkpoint", new Checkpoint("c", 9, 2, 400, null, null, null)));
 
   @BeforeAll
   static void startToolkit() throws Exception {

@@ -78,7 +78,16 @@ class RowFormTest {
     WindowThread.get(
         () -> {
           form.show(
-              new TablePreparation(List.of(), List.of("review"), true, null, ",", List.of(review)));
+              new TablePreparation(
+                  List.of(),
+                  List.of("review"),
+                  true,
+                  null,
+                  ",",
+                  List.of(review),
+                  null,
+                  null,
+                  null));
           ((TextArea) form.fields().get(0).control()).setText("Dull.\nToo long.");
           return form;
         });

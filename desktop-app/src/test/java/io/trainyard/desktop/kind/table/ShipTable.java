@@ -13,20 +13,46 @@ public final class ShipTable {
     List<InputColumn> inputs =
         List.of(
             new InputColumn.CategoryInput(
-                "sex", List.of("female", "male"), "male", List.of(), "male"),
+                "sex", List.of("female", "male"), "male", List.of(), "male", List.of(), null),
             new InputColumn.NumberInput(
-                "age", NumericColumnFormat.DECIMAL_POINT, 28, 29.7, 14.5, List.of(), "22"),
+                "age",
+                NumericColumnFormat.DECIMAL_POINT,
+                28,
+                29.7,
+                14.5,
+                List.of(),
+                "22",
+                List.of(),
+                null),
             new InputColumn.NumberInput(
-                "fare", NumericColumnFormat.DECIMAL_POINT, 14.5, 32.2, 49.7, List.of(), "7.25"),
+                "fare",
+                NumericColumnFormat.DECIMAL_POINT,
+                14.5,
+                32.2,
+                49.7,
+                List.of(),
+                "7.25",
+                List.of(),
+                null),
             new InputColumn.NumberInput(
-                "alone", NumericColumnFormat.YES_NO, 1, 0.6, 0.5, List.of(), "No"),
+                "alone", NumericColumnFormat.YES_NO, 1, 0.6, 0.5, List.of(), "No", List.of(), null),
             new InputColumn.CategoryInput(
                 "port",
                 List.of("Southampton", "Cherbourg", "Queenstown"),
                 "Southampton",
                 List.of(),
-                "Southampton"));
+                "Southampton",
+                List.of(),
+                null));
     return new TablePreparation(
-        inputs, List.of("sex", "age", "fare", "alone", "port", "survived"), true, "survived");
+        inputs,
+        List.of("sex", "age", "fare", "alone", "port", "survived"),
+        true,
+        "survived",
+        null,
+        List.of(),
+        null,
+        null,
+        null);
   }
 }

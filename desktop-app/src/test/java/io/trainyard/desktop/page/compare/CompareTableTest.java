@@ -43,9 +43,11 @@ class CompareTableTest {
         new Comparison(
             List.of(outcome("a"), outcome("b")),
             List.of(
-                new Setting(Setting.Key.LEARNING_RATE, List.of("0.001", "0.01")),
+                new Setting(Setting.Key.LEARNING_RATE, null, List.of("0.001", "0.01")),
                 new Setting(Setting.Key.HYPERPARAMETER, "weightDecay", List.of("0", "0.0001")),
-                new Setting(Setting.Key.HYPERPARAMETER, "filters", List.of("-", "8,16"))));
+                new Setting(Setting.Key.HYPERPARAMETER, "filters", List.of("-", "8,16"))),
+            List.of(),
+            Map.of());
 
     assertThat(texts(comparison))
         .containsSequence("Lernrate", "0,001", "0,01")
@@ -83,7 +85,12 @@ class CompareTableTest {
             });
 
     assertThat(
-            texts(new Comparison(List.of(outcome("a"), Outcome.of(stopped, List.of())), List.of())))
+            texts(
+                new Comparison(
+                    List.of(outcome("a"), Outcome.of(stopped, List.of())),
+                    List.of(),
+                    List.of(),
+                    Map.of())))
         .containsSequence("Früh beendet", "–", "nach Epoche 8");
   }
 
@@ -92,7 +99,9 @@ class CompareTableTest {
     Comparison comparison =
         new Comparison(
             List.of(outcome("a"), outcome("b")),
-            List.of(new Setting(Setting.Key.SEED, List.of("1", "2"))));
+            List.of(new Setting(Setting.Key.SEED, null, List.of("1", "2"))),
+            List.of(),
+            Map.of());
 
     List<RunView> runs =
         List.of(SampleRuns.estimated("a", 0.9, 0.85), SampleRuns.estimated("b", 0.8, 0.99));
@@ -128,7 +137,10 @@ class CompareTableTest {
     Comparison comparison =
         new Comparison(
             List.of(outcome("a"), outcome("b"), outcome("c")),
-            List.of(new Setting(Setting.Key.PARENT, List.of("-", "calm", "137800807cd92679"))));
+            List.of(
+                new Setting(Setting.Key.PARENT, null, List.of("-", "calm", "137800807cd92679"))),
+            List.of(),
+            Map.of());
 
     assertThat(texts(comparison, cluster)).containsSequence("–", "calm", "13780080");
   }
@@ -144,7 +156,8 @@ class CompareTableTest {
               CompareTable table =
                   new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
               table.show(
-                  new Comparison(List.of(outcome("a"), outcome("b")), List.of()),
+                  new Comparison(
+                      List.of(outcome("a"), outcome("b")), List.of(), List.of(), Map.of()),
                   NetworkComparison.NONE,
                   List.of(new ComparedRun(run, 0, new RunTelemetry(), () -> {})),
                   ClusterSnapshot.EMPTY);
@@ -177,7 +190,10 @@ class CompareTableTest {
           scroll.setFitToWidth(true);
           table.keepHeadsIn(scroll);
           table.show(
-              new Comparison(outcomes, List.of()), networks, List.of(), ClusterSnapshot.EMPTY);
+              new Comparison(outcomes, List.of(), List.of(), Map.of()),
+              networks,
+              List.of(),
+              ClusterSnapshot.EMPTY);
           new Scene(scroll, 600, 80);
           scroll.applyCss();
           scroll.layout();

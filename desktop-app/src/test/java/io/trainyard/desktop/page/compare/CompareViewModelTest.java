@@ -34,7 +34,9 @@ class CompareViewModelTest {
         Stream.of("a", "b", "c").map(id -> SampleRuns.run(id, RunState.SUCCEEDED)).toList();
     for (RunView run : runs) {
       String path = "/api/v1/runs/" + run.runId();
-      master.on(path, run).on(path + "/metrics", new MetricHistory(run.runId(), 0, List.of()));
+      master
+          .on(path, run)
+          .on(path + "/metrics", new MetricHistory(run.runId(), 0, List.of(), null));
     }
     cluster.setRuns(runs.toArray(RunView[]::new));
     viewModel = new CompareViewModel(window.context(cluster, folder));

@@ -12,6 +12,7 @@ import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,12 +44,14 @@ class SteeringTextsTest {
   @CsvSource({"1, 1 Epoche", "12, 12 Epochen"})
   void wordsChangesDuringTheTrainingInTheLanguageOfTheWindow(int epochs, String text) {
     RunView steered = steered(epochs);
-    Setting english = new Setting(Setting.Key.STEERED, List.of("-", "epochs 12 after 1500"));
-    Setting seed = new Setting(Setting.Key.SEED, List.of("1", "2"));
+    Setting english = new Setting(Setting.Key.STEERED, null, List.of("-", "epochs 12 after 1500"));
+    Setting seed = new Setting(Setting.Key.SEED, null, List.of("1", "2"));
     Comparison comparison =
         new Comparison(
             List.of(Outcome.of(PLAIN, List.of()), Outcome.of(steered, List.of())),
-            List.of(seed, english));
+            List.of(seed, english),
+            List.of(),
+            Map.of());
 
     Comparison translated =
         german.translated(comparison, id -> id.equals("plain") ? PLAIN : steered);

@@ -162,7 +162,9 @@ class DatasetsPageTest {
                       "d",
                       List.of(),
                       SampleOptions.longTraining(),
-                      new ExpectedTimes(300, Map.of())));
+                      new ExpectedTimes(300, Map.of(), Map.of(), null),
+                      null,
+                      null));
               ((TrainBar) root.lookup(".train-bar")).retry();
               layOut();
               return List.of(before, barText());
@@ -179,7 +181,9 @@ class DatasetsPageTest {
             "d",
             List.of(),
             SampleOptions.photos().recommendation(),
-            new ExpectedTimes(20, Map.of())));
+            new ExpectedTimes(20, Map.of(), Map.of(), null),
+            null,
+            null));
     master.on("/api/v1/encoders/", EncoderView.of(Encoder.DINOV2_SMALL, weights, 0, null));
   }
 

@@ -88,7 +88,8 @@ class DatasetsViewModelTest {
     private static DatasetList withName(DatasetList all, String further) {
       return new DatasetList(
           all.datasets().stream().map(dataset -> dataset.withName(further)).toList(),
-          all.storing());
+          all.storing(),
+          null);
     }
 
     @Override

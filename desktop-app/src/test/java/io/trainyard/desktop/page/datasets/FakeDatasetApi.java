@@ -75,10 +75,13 @@ public final class FakeDatasetApi extends DatasetApi {
             List.of(),
             used,
             null,
-            null,
+            List.of(),
             null,
             steps == null ? null : new Horizon(steps, "day"),
-            null));
+            null,
+            null,
+            null),
+        null);
   }
 
   private static ColumnUse use(ColumnPreview column, String label, UploadOptions options) {
@@ -97,23 +100,25 @@ public final class FakeDatasetApi extends DatasetApi {
         column.values(),
         column.lowest(),
         column.highest(),
-        column.example());
+        column.example(),
+        null);
   }
 
   private static ColumnPreview column(
       String name, ColumnUse use, @Nullable String reason, long gaps, String low, String high) {
-    return new ColumnPreview(name, use, reason, gaps, 88, List.of(), low, high, "22");
+    return new ColumnPreview(name, use, reason, gaps, 88, List.of(), low, high, "22", null);
   }
 
   private static ColumnPreview words(
       String name, ColumnUse use, @Nullable String reason, int distinct, String... values) {
     String example = values.length == 0 ? "Braund, Mr. Owen Harris" : values[0];
-    return new ColumnPreview(name, use, reason, 0, distinct, List.of(values), null, null, example);
+    return new ColumnPreview(
+        name, use, reason, 0, distinct, List.of(values), null, null, example, null);
   }
 
   @Override
   public DatasetList list() {
-    return new DatasetList(stored, storing);
+    return new DatasetList(stored, storing, null);
   }
 
   @Override
@@ -144,7 +149,8 @@ public final class FakeDatasetApi extends DatasetApi {
                 String.valueOf(change.name()),
                 staged.stagedAt(),
                 staged.expiresAt(),
-                staged.preview())
+                staged.preview(),
+                null)
             : upload(staged.name(), UploadOptions.of(options));
     return staged;
   }
@@ -157,7 +163,19 @@ public final class FakeDatasetApi extends DatasetApi {
       throw new TrainyardException(ErrorCode.NAME_TAKEN, "taken");
     }
     return new StoreAnswer(
-        "stored", "ab".repeat(32), staged.name(), "upload", false, 891, 3, 1, 1, 1, 0.1);
+        "stored",
+        "ab".repeat(32),
+        staged.name(),
+        "upload",
+        false,
+        891,
+        3,
+        1,
+        1,
+        1,
+        0.1,
+        null,
+        null);
   }
 
   @Override

@@ -51,7 +51,8 @@ class TrainingPlanTest {
         new Recommendation(
             ModelType.MLP,
             new Hyperparameters(30, 16, 0.001, 42, Map.of("folds", folds)),
-            new ModelChoice("", List.of(reasons)));
+            new ModelChoice("", List.of(reasons)),
+            null);
     return new TrainingPlan(new Translations(Language.ENGLISH), best, null, Duration.ZERO, true)
         .sentences(new DatasetEntry.Staged(Json.read(Json.bytes(json), StagedUpload.class)));
   }

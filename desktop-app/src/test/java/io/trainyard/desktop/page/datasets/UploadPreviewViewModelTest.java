@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
@@ -56,7 +57,27 @@ class UploadPreviewViewModelTest {
                 now.filter(DatasetEntry.Staged.class::isInstance)
                     .ifPresent(entry -> viewModel.show(((DatasetEntry.Staged) entry).upload())));
     datasets.uploadChanged(
-        api.staged, new UploadOptions(null, false, ";", null, null, false, null, 0));
+        api.staged,
+        new UploadOptions(
+            null,
+            false,
+            ";",
+            null,
+            null,
+            false,
+            null,
+            0,
+            null,
+            null,
+            Map.of(),
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            SeriesOptions.NONE,
+            null,
+            Map.of()));
   }
 
   private ColumnPreview column(String name) {
@@ -127,7 +148,12 @@ class UploadPreviewViewModelTest {
             List.of(),
             List.of(),
             null,
-            List.of(inTime));
+            List.of(inTime),
+            null,
+            null,
+            null,
+            null,
+            null);
 
     for (String warning :
         List.of(

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
@@ -85,7 +86,8 @@ class HomePageTest {
   @Test
   void aCardShowsTheReportedLossUntilTheMetricsAreLoaded() throws Exception {
     RunProgress progress =
-        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 2, 9, 800, 4_000, 0.125, 3_500.0, null);
+        SampleRecords.runProgress(
+            "a", 1, RunProgress.Phase.TRAINING, 2, 9, 800, 4_000, 0.125, 3_500.0, null);
     RunView run = SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", progress));
 
     List<String> texts =

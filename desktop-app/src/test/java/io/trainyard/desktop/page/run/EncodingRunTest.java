@@ -37,10 +37,11 @@ class EncodingRunTest {
     WindowThread.start();
     RunView encoding =
         running(
-            new RunProgress("a", 1, RunProgress.Phase.LOADING, 0, 5, 0, 0, null, null)
+            RunProgress.ofOneWorker("a", 1, RunProgress.Phase.LOADING, 0, 5, 0, 0, null, null)
                 .withEncoding(new EncodingProgress(30, 120, 9L)));
     RunView training =
-        running(new RunProgress("a", 1, RunProgress.Phase.TRAINING, 1, 5, 1, 9, null, null));
+        running(
+            RunProgress.ofOneWorker("a", 1, RunProgress.Phase.TRAINING, 1, 5, 1, 9, null, null));
     AtomicReference<RunView> run = new AtomicReference<>(encoding);
     try (TestMaster master = new TestMaster()) {
       master

@@ -15,6 +15,7 @@ import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.desktop.page.SampleRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class ExampleRun {
         ModelType.CNN,
         "mnist",
         "9c1f6a0e5b7d4c3288f1e0d94a6b57c2e3f40816a5d9b2c7f1038e6d4b5a9c70",
-        new Hyperparameters(EPOCHS, 128, 0.001, 42),
+        Hyperparameters.of(EPOCHS, 128, 0.001, 42),
         List.of("baseline"),
         null,
         false,
@@ -56,7 +57,7 @@ final class ExampleRun {
         STARTED.minusSeconds(1),
         STARTED,
         over ? end : null,
-        over ? null : new Checkpoint("c".repeat(64), 2_702_336, 3, RESUMED, 0.9779),
+        over ? null : new Checkpoint("c".repeat(64), 2_702_336, 3, RESUMED, 0.9779, null, null),
         List.of(new Steering(SteerKey.LEARNING_RATE, 0.0005, 7, STARTED.plusSeconds(130), 1_700L)),
         null,
         state == RunState.SUCCEEDED ? result() : null,
@@ -70,6 +71,16 @@ final class ExampleRun {
                 RESUMED,
                 null,
                 STARTED.plusSeconds(90))),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -100,7 +111,15 @@ final class ExampleRun {
         0.033,
         confusion,
         2_391,
-        new PhaseTimes(1.2, 170, 9, 3, 0.4));
+        new PhaseTimes(1.2, 170, 9, 3, 0.4),
+        null,
+        null,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of());
   }
 
   static MetricHistory metrics() {
@@ -114,7 +133,7 @@ final class ExampleRun {
       double speed = 2_400 + 90 * random.nextGaussian();
       String worker = "worker-" + (3 - attempt);
       points.add(
-          new Metric.Iteration(
+          SampleRecords.iteration(
               ID,
               attempt,
               points.size() + 1,
@@ -142,10 +161,11 @@ final class ExampleRun {
                 accuracy,
                 27,
                 speed,
-                at));
+                at,
+                null));
       }
     }
-    return new MetricHistory(ID, 0, points);
+    return new MetricHistory(ID, 0, points, null);
   }
 
   static LogHistory logs() {

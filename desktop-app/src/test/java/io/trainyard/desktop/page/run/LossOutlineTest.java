@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import java.time.Instant;
 import java.util.Arrays;
@@ -79,7 +79,7 @@ class LossOutlineTest {
   private void add(int attempt, long iteration, double loss) {
     metrics.metrics(
         List.of(
-            new Metric.Iteration(
+            SampleRecords.iteration(
                 "r", attempt, iteration, "w", 1, 1, iteration, 9, loss, 1, Instant.EPOCH)));
   }
 }

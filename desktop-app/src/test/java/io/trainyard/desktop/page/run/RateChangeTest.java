@@ -41,9 +41,9 @@ class RateChangeTest {
         state,
         run -> {
           run.putPOJO("steering", changes)
-              .putPOJO("checkpoint", new Checkpoint("c", 9, 1, 4, null));
+              .putPOJO("checkpoint", new Checkpoint("c", 9, 1, 4, null, null, null));
           if (state == RunState.FAILED) {
-            run.putPOJO("error", new RunError("DIVERGED", "why"));
+            run.putPOJO("error", RunError.of("DIVERGED", "why"));
           }
         });
   }

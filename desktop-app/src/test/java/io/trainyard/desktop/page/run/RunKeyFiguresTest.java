@@ -11,6 +11,7 @@ import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.ChartFlag;
+import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
@@ -34,7 +35,7 @@ class RunKeyFiguresTest {
     telemetry.metrics(
         ExampleRun.metrics().metrics().stream().filter(m -> m.iteration() <= 20).toList());
     RunProgress progress =
-        new RunProgress(
+        RunProgress.ofOneWorker(
             "a",
             1,
             RunProgress.Phase.TRAINING,
@@ -71,7 +72,7 @@ class RunKeyFiguresTest {
     telemetry.metrics(
         ExampleRun.metrics().metrics().stream().filter(m -> m.iteration() <= 20).toList());
     RunProgress progress =
-        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 1, 60, 20, 25_800, null, null);
+        RunProgress.ofOneWorker("a", 1, RunProgress.Phase.TRAINING, 1, 60, 20, 25_800, null, null);
     RunView run =
         SampleRuns.run(
             "a",
@@ -96,7 +97,7 @@ class RunKeyFiguresTest {
 
     RunKeyFigures figures = figures(RunState.RUNNING);
     RunProgress progress =
-        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 3, 6, 1_290, 2_580, null, null);
+        RunProgress.ofOneWorker("a", 1, RunProgress.Phase.TRAINING, 3, 6, 1_290, 2_580, null, null);
     RunView reported =
         SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", progress));
 
@@ -126,7 +127,7 @@ class RunKeyFiguresTest {
   /** A run of 40 million iterations whose metrics are not loaded yet. */
   private RunKeyFigures longRun(long iteration) {
     RunProgress progress =
-        new RunProgress(
+        SampleRecords.runProgress(
             "a",
             1,
             RunProgress.Phase.TRAINING,
@@ -215,7 +216,7 @@ class RunKeyFiguresTest {
     telemetry.metrics(ExampleRun.metrics().metrics());
     int before = telemetry.trainingLoss().size();
     Metric late =
-        new Metric.Iteration(
+        SampleRecords.iteration(
             ExampleRun.ID, 1, 9_999, "w", 3, 6, 1_105, 2_580, 9, 1, ExampleRun.STARTED);
     telemetry.updateAttempts(ExampleRun.run(RunState.RUNNING).attempts());
 
@@ -262,7 +263,7 @@ class RunKeyFiguresTest {
   void countsNoWorkerThatIsLost() {
     List<WorkerSpeed> speeds = List.of(new WorkerSpeed("a", 250), new WorkerSpeed("b", 250));
     RunProgress progress =
-        new RunProgress(
+        SampleRecords.runProgress(
             "a",
             1,
             RunProgress.Phase.TRAINING,
@@ -272,7 +273,7 @@ class RunKeyFiguresTest {
             4,
             null,
             null,
-            new RunWorkers(2, 0, speeds));
+            RunWorkers.unlimited(2, 0, speeds));
     RunView shared =
         SampleRuns.run(
             "a", RunState.RUNNING, json -> json.putPOJO("progress", progress).remove("result"));
@@ -280,7 +281,25 @@ class RunKeyFiguresTest {
     reported.metrics(
         List.of(
             new Metric.Iteration(
-                "a", 1, 1, "b", 1, 2, 3, 4, 0.5, 500, Instant.EPOCH, 2, null, null, null)));
+                "a",
+                1,
+                1,
+                "b",
+                1,
+                2,
+                3,
+                4,
+                0.5,
+                500,
+                Instant.EPOCH,
+                2,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null)));
     Translations english = new Translations(Language.ENGLISH);
 
     assertThat(List.of(List.<String>of(), List.of("a")))

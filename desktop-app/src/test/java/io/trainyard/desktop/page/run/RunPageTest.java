@@ -67,7 +67,7 @@ class RunPageTest {
           .on(
               "/api/v1/runs/" + ExampleRun.ID + "/network",
               Golden.answer(Route.RUN_NETWORK).orElseThrow())
-          .on("/api/v1/models", new ModelList(List.of()));
+          .on("/api/v1/models", ModelList.of(List.of()));
   private final List<String> opened = new ArrayList<>();
   private final List<UserNotifications.Action> offered = new ArrayList<>();
   private PageContext context;

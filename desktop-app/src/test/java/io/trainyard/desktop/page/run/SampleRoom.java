@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunTimeline;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
+import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.page.SampleRuns;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ record SampleRoom(int working) {
       boolean used = i < working;
       double share = !used ? 0 : (i == 0 ? 1.6 : i == 3 ? 0.4 : 1) / working;
       Double saved = i == 0 || !used ? null : Double.valueOf(400.0 / (working - 1));
-      all.add(new ComputerWork(name(i), share, saved, null, used ? null : "ENOUGH_COMPUTERS"));
+      all.add(
+          new ComputerWork(name(i), share, saved, null, used ? null : "ENOUGH_COMPUTERS", null));
     }
     return all;
   }
@@ -41,7 +43,8 @@ record SampleRoom(int working) {
     RunWorkers workers =
         new RunWorkers(working, 0.12, speeds, Bottleneck.slowComputer("pc-03"), work());
     RunProgress progress =
-        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 2, 4, 700, 1400, 0.6, 3000.0, workers);
+        SampleRecords.runProgress(
+            "a", 1, RunProgress.Phase.TRAINING, 2, 4, 700, 1400, 0.6, 3000.0, workers);
     return SampleRuns.run(
         "a",
         RunState.RUNNING,

@@ -37,7 +37,7 @@ class TimelineCardTest {
   @Test
   void marksAnEventOfARunThatIsDaysOld() throws Exception {
     Instant at = run.submittedAt().plusSeconds(30);
-    ClusterEvent left = new ClusterEvent("COMPUTER_LEFT", "laptop", at, at, "It left.");
+    ClusterEvent left = new ClusterEvent("COMPUTER_LEFT", "laptop", at, at, "It left.", null);
     Function<String, Object> ofTheLastHours =
         query -> new EventList(query.matches("hours=7[2-9]") ? List.of(left) : List.of());
 

@@ -7,6 +7,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.task.ManualTaskExecutor;
 import java.time.Clock;
@@ -35,8 +36,8 @@ class RunCurvesTest {
     if (isDown) {
       throw new IllegalStateException("The master is down");
     }
-    Metric point = new Metric.Iteration(runId, 1, 1, "w", 1, 1, 1, 10, 0.5, 100, Instant.EPOCH);
-    return new MetricHistory(runId, 0, List.of(point));
+    Metric point = SampleRecords.iteration(runId, 1, 1, "w", 1, 1, 1, 10, 0.5, 100, Instant.EPOCH);
+    return new MetricHistory(runId, 0, List.of(point), null);
   }
 
   @Test

@@ -68,7 +68,17 @@ final class ExampleSearches {
             ? "trainyard train cnn --dataset flowers --epochs 27 --learning-rate 0.00123"
                 + " --dropout 0.2 --units 256,128 --seed 42 --workers 1"
             : null,
-        trials);
+        trials,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Trials of ASHA: most end early, the last two are still without a result. */
@@ -117,7 +127,9 @@ final class ExampleSearches {
         epochs,
         accuracy,
         null,
-        CodedReason.of(ReasonCode.WORSE_TRIAL, 100 * accuracy, epochs));
+        CodedReason.of(ReasonCode.WORSE_TRIAL, 100 * accuracy, epochs),
+        null,
+        null);
   }
 
   static TrialView trial(
@@ -128,6 +140,7 @@ final class ExampleSearches {
       int epochs,
       @Nullable Double accuracy) {
     Double test = state == RunState.SUCCEEDED ? accuracy : null;
-    return new TrialView(number, "run-" + number, state, reason, settings, epochs, accuracy, test);
+    return new TrialView(
+        number, "run-" + number, state, reason, settings, epochs, accuracy, test, null, null, null);
   }
 }

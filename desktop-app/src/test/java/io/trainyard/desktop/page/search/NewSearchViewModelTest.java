@@ -40,8 +40,8 @@ class NewSearchViewModelTest {
   @Test
   void followsTheModelTypeThatSuitsTheDataset() {
     ModelDefaultsView mlp =
-        new ModelDefaultsView(ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP), null);
-    ModelDefaultsView cnn = new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures.");
+        new ModelDefaultsView(ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP), null, null);
+    ModelDefaultsView cnn = new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures.", null);
     form.use(new ModelOptions(null, List.of(mlp, cnn), null, null, List.of(), List.of()));
 
     assertThat(form.model().get()).isEqualTo(ModelOption.of(ModelType.MLP));

@@ -47,8 +47,9 @@ class SearchOutlookTest {
     SearchSpec search =
         new SearchRequest(model, Map.of("dropout", "0..0.5"), 9, minutes, method, null)
             .toSpec(null);
-    WorkerView worker = new WorkerView("UP", "w", "a", "cpu", 1, 1, List.of(), null, null);
-    Health health = new Health(Health.State.UP, "master", "master", "1", 1, List.of());
+    WorkerView worker =
+        new WorkerView("UP", "w", "a", "cpu", 1, 1, List.of(), null, null, null, null);
+    Health health = new Health(Health.State.UP, "master", "master", "1", 1, List.of(), null, null);
     ClusterView view = new ClusterView("UP", "1", health, List.of(worker, worker), List.of(), 0, 0);
     return new SearchOutlook(
             texts,

@@ -30,7 +30,7 @@ class ChunksCardTest {
     try (TestMaster master =
         new TestMaster().on(ROUTE, new ChunkMap("id", 1, true, List.of(CHUNK)))) {
       FakeConnection connection = new FakeConnection(master.client());
-      DatasetNames names = new DatasetNames(Map.of("id", "homes"));
+      DatasetNames names = DatasetNames.of(Map.of("id", "homes"));
       connection.setSnapshot(
           new ClusterSnapshot(
               null, null, List.of(), List.of(), names, Instant.EPOCH, ClusterSnapshot.HOST));

@@ -58,11 +58,14 @@ class ServicesViewModelTest {
 
   @Test
   void showsStartingAndHelpingWorkers() {
-    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    Health health =
+        new Health(Health.State.UP, "master-1", "master", "1", 1, List.of(), null, null);
     WorkerView known =
-        new WorkerView("UP", "worker-1", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null);
+        new WorkerView(
+            "UP", "worker-1", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, null, null);
     WorkerView helper =
-        new WorkerView("UP", "worker-3", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, "3f2a");
+        new WorkerView(
+            "UP", "worker-3", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, "3f2a", null);
     ClusterView cluster =
         new ClusterView("UP", "1", health, List.of(known, helper), List.of(), 0, 0);
     LocalClusterStatus box =
@@ -132,7 +135,7 @@ class ServicesViewModelTest {
         Stream.of("kafka", "cassandra", "redis", "storage", "workers")
             .map(
                 name ->
-                    new Health.Dependency(
+                    Health.Dependency.of(
                         name, name.equals("workers") ? workers : Health.State.UP, null, null))
             .toList();
     Health health =
@@ -154,11 +157,13 @@ class ServicesViewModelTest {
 
   @Test
   void aLostWorkerShowsNoOldFigures() {
-    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    Health health =
+        new Health(Health.State.UP, "master-1", "master", "1", 1, List.of(), null, null);
     RunProgress run =
-        new RunProgress("3f2a", 1, RunProgress.Phase.TRAINING, 1, 3, 100, 300, 0.3, 2400.0);
+        RunProgress.ofOneWorker("3f2a", 1, RunProgress.Phase.TRAINING, 1, 3, 100, 300, 0.3, 2400.0);
     WorkerView lost =
-        new WorkerView("LOST", "worker-1", "a", "cpu", 1, 0, List.of(), Instant.EPOCH, run);
+        new WorkerView(
+            "LOST", "worker-1", "a", "cpu", 1, 0, List.of(), Instant.EPOCH, run, null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(lost), List.of(), 0, 0);
 
     List<ServiceSummary> workers =
@@ -182,9 +187,11 @@ class ServicesViewModelTest {
 
   @Test
   void aWorkerThatStartsAgainIsNotLost() {
-    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    Health health =
+        new Health(Health.State.UP, "master-1", "master", "1", 1, List.of(), null, null);
     WorkerView lost =
-        new WorkerView("LOST", "worker-1", "a", "cpu", 1, 0, List.of(), Instant.EPOCH, null);
+        new WorkerView(
+            "LOST", "worker-1", "a", "cpu", 1, 0, List.of(), Instant.EPOCH, null, null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(lost), List.of(), 0, 0);
 
     assertThat(
@@ -207,8 +214,12 @@ class ServicesViewModelTest {
 
   @Test
   void namesTheComputersIfThereAreSeveral() {
-    WorkerView here = on(new Computer("lab1", 8, 16_000_000_000L, 0.4), "worker-1");
-    WorkerView there = on(new Computer("laptop", 1, 8_000_000_000L, null), "laptop-worker-1");
+    WorkerView here =
+        on(new Computer("lab1", 8, 16_000_000_000L, 0.4, null, null, null, null), "worker-1");
+    WorkerView there =
+        on(
+            new Computer("laptop", 1, 8_000_000_000L, null, null, null, null, null),
+            "laptop-worker-1");
 
     assertThat(factsOf(List.of(here))).containsExactly(List.of("1 of 1 slot free"));
     assertThat(factsOf(List.of(here, there)))
@@ -220,7 +231,8 @@ class ServicesViewModelTest {
 
   @Test
   void namesTheThreadsThatAWorkerMayUse() {
-    WorkerView worker = on(new Computer("lab1", 8, 16_000_000_000L, 0.4, 6), "worker-1");
+    WorkerView worker =
+        on(new Computer("lab1", 8, 16_000_000_000L, 0.4, 6, null, null, null), "worker-1");
 
     assertThat(factsOf(List.of(worker)))
         .containsExactly(List.of("1 of 1 slot free", "up\u00A0to\u00A06\u00A0threads"));
@@ -232,7 +244,8 @@ class ServicesViewModelTest {
   }
 
   private static List<List<String>> factsOf(List<WorkerView> workers) {
-    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    Health health =
+        new Health(Health.State.UP, "master-1", "master", "1", 1, List.of(), null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, workers, List.of(), 0, 0);
     return new ServicesViewModel(
             new Translations(Language.ENGLISH),
@@ -304,7 +317,8 @@ class ServicesViewModelTest {
 
   @Test
   void theServicesOfASilentClusterAreUnknown() {
-    Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
+    Health health =
+        new Health(Health.State.UP, "master-1", "master", "1", 1, List.of(), null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
     ClusterSnapshot last =
         new ClusterSnapshot(
@@ -327,8 +341,9 @@ class ServicesViewModelTest {
 
   /** Name, tone and word of each store, while the master reports this state of Cassandra. */
   private static List<String> stores(Health.State cassandra, ServiceStatus... services) {
-    Health.Dependency dependency = new Health.Dependency("cassandra", cassandra, null, null);
-    Health health = new Health(cassandra, "master-1", "master", "1", 1, List.of(dependency));
+    Health.Dependency dependency = Health.Dependency.of("cassandra", cassandra, null, null);
+    Health health =
+        new Health(cassandra, "master-1", "master", "1", 1, List.of(dependency), null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
     return new ServicesViewModel(
             new Translations(Language.ENGLISH),

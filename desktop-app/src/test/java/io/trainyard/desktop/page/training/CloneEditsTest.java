@@ -44,7 +44,8 @@ class CloneEditsTest {
   @Test
   void omitsUnchangedDataAndDefaults() {
     assertThat(changes())
-        .isEqualTo(new CloneRequest(null, null, null, null, null, null, null, "x", null, null));
+        .isEqualTo(
+            new CloneRequest(null, null, null, null, null, null, null, "x", null, null, Map.of()));
   }
 
   @Test

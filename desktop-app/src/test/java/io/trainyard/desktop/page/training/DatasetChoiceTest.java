@@ -63,12 +63,14 @@ class DatasetChoiceTest {
             .map(
                 type ->
                     new ModelDefaultsView(
-                        type, Hyperparameters.defaultsOf(type).withLearningRate(0.003), null))
+                        type, Hyperparameters.defaultsOf(type).withLearningRate(0.003), null, null))
             .toList();
     try (TestMaster master = new TestMaster()) {
       master
           .on("/api/v1/datasets", Map.of("datasets", List.of()))
-          .on("/api/v1/datasets/mnist/defaults", new DatasetDefaultsView("mnist", models));
+          .on(
+              "/api/v1/datasets/mnist/defaults",
+              new DatasetDefaultsView("mnist", models, null, null, null, null));
       List<String> fields =
           WindowThread.get(
               () -> {

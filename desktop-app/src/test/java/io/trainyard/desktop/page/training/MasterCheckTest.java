@@ -166,10 +166,12 @@ class MasterCheckTest {
     ModelOptions photos = SampleOptions.photos();
     Recommendation cnn =
         new Recommendation(
-            ModelType.CNN, new Hyperparameters(2, 16, 0.001, 42), SampleOptions.CHOICE);
+            ModelType.CNN, Hyperparameters.of(2, 16, 0.001, 42), SampleOptions.CHOICE, null);
     master
         .on("/api/v1/datasets", Map.of("datasets", Stream.ofNullable(photos.dataset()).toList()))
-        .on("/api/v1/datasets/id/defaults", new DatasetDefaultsView("id", List.of(), cnn))
+        .on(
+            "/api/v1/datasets/id/defaults",
+            new DatasetDefaultsView("id", List.of(), cnn, null, null, null))
         .onEach("/api/v1/tasks/", answer::get);
     WaitForAsyncUtils.asyncFx(
             () -> {

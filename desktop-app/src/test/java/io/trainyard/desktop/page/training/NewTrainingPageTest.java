@@ -289,9 +289,8 @@ class NewTrainingPageTest {
     ObjectNode table = (ObjectNode) datasets.get("datasets").get(0);
     table.put("kind", DatasetManifest.TABULAR_CLASSIFICATION).putArray("itemShape").add(4);
     String id = table.get("id").asText();
-    master
-        .on("/api/v1/datasets", datasets)
-        .on("/api/v1/datasets/" + id + "/defaults", new DatasetDefaultsView(id, List.of(defaults)));
+    var view = new DatasetDefaultsView(id, List.of(defaults), null, null, null, null);
+    master.on("/api/v1/datasets", datasets).on("/api/v1/datasets/" + id + "/defaults", view);
   }
 
   @SuppressWarnings("unchecked")
@@ -339,7 +338,7 @@ class NewTrainingPageTest {
         .on(
             "/api/v1/datasets/id/defaults",
             new DatasetDefaultsView(
-                "id", photos.models(), photos.recommendation(), null, photos.applicable()))
+                "id", photos.models(), photos.recommendation(), null, photos.applicable(), null))
         .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
     WaitForAsyncUtils.asyncFx(
             () -> {

@@ -142,8 +142,8 @@ class NewTrainingViewModelTest {
     return new ModelOptions(
         null,
         List.of(
-            new ModelDefaultsView(ModelType.MLP, new Hyperparameters(72, 8, 0.001, 42), null),
-            new ModelDefaultsView(ModelType.CNN, null, "CNN needs images.")),
+            new ModelDefaultsView(ModelType.MLP, Hyperparameters.of(72, 8, 0.001, 42), null, null),
+            new ModelDefaultsView(ModelType.CNN, null, "CNN needs images.", null)),
         null,
         null,
         List.of(),
@@ -300,6 +300,7 @@ class NewTrainingViewModelTest {
 
     assertThat(form.model().get()).isEqualTo(ModelOption.PRETRAINED);
     assertThat(form.requests().openRequest("x"))
-        .isEqualTo(new TaskRequest("second", null, null, null, 42L, null, "x", List.of(), null));
+        .isEqualTo(
+            new TaskRequest("second", null, null, null, 42L, null, "x", List.of(), null, Map.of()));
   }
 }

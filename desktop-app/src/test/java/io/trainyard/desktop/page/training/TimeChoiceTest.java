@@ -123,7 +123,8 @@ class TimeChoiceTest {
 
   @Test
   void offersNoTimeWhereTheMasterListsNone() throws Exception {
-    defaults = new DatasetDefaultsView("own", List.of(), SampleOptions.longTraining());
+    defaults =
+        new DatasetDefaultsView("own", List.of(), SampleOptions.longTraining(), null, null, null);
 
     inPage(() -> assertThat(content.lookup("#time-choice").isVisible()).isFalse());
   }

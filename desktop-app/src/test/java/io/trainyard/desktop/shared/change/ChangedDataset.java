@@ -56,7 +56,7 @@ final class ChangedDataset implements AutoCloseable {
 
   /** Saving and listing share a path. */
   private Object answer() {
-    Object answer = saving ? savingAnswers.pop() : new DatasetList(versions, List.of());
+    Object answer = saving ? savingAnswers.pop() : new DatasetList(versions, List.of(), null);
     saving = false;
     return answer;
   }
@@ -68,7 +68,7 @@ final class ChangedDataset implements AutoCloseable {
     view.put("id", "id" + number)
         .putPOJO(
             "version",
-            new VersionInfo(number, "id", new VersionChanges(1, 0, 0, 0, 0, Map.of(), null)));
+            new VersionInfo(number, "id", new VersionChanges(1, 0, 0, 0, 0, Map.of(), null), null));
     versions.add(0, Json.read(Json.bytes(view), DatasetView.class));
     return versions.get(0);
   }

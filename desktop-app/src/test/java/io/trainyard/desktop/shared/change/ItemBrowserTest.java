@@ -75,7 +75,10 @@ class ItemBrowserTest {
                 null,
                 at + ".png",
                 null,
-                photos ? null : Map.of("age", "age " + at));
+                photos ? null : Map.of("age", "age " + at),
+                null,
+                null,
+                null);
     return down
         ? Problem.of(ErrorCode.INTERNAL, "It broke.")
         : new ItemList(
@@ -246,7 +249,16 @@ class ItemBrowserTest {
   void rowsHaveAColumnForAnswersThatComeLater() throws Exception {
     ItemSample row =
         new ItemSample(
-            "0", null, null, null, null, null, Map.of("died", "0", "kids", "0", "note", ""));
+            "0",
+            null,
+            null,
+            null,
+            null,
+            null,
+            Map.of("died", "0", "kids", "0", "note", ""),
+            null,
+            null,
+            null);
     answers =
         query ->
             new ItemList(

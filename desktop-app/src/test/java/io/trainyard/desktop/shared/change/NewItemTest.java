@@ -25,7 +25,7 @@ class NewItemTest {
   private static String remark(double cat, double dog) {
     List<ClassProbability> classes =
         List.of(new ClassProbability(0, "cat", cat), new ClassProbability(1, "dog", dog));
-    ItemPrediction answer = new ItemPrediction("a.png", classes, null, null);
+    ItemPrediction answer = ItemPrediction.ofClass("a.png", classes, null, null);
     return new NewItem(Subject.ofFile(Path.of("a.png")), answer, Map.of())
         .remark(new Translations(Language.ENGLISH));
   }

@@ -32,10 +32,21 @@ class NewItemsViewModelTest {
     for (double share : ofA) {
       List<ClassProbability> classes =
           List.of(new ClassProbability(0, "a", share), new ClassProbability(1, "b", 1 - share));
-      all.add(new ItemPrediction(String.valueOf(all.size() + 1), classes, null, null));
+      all.add(ItemPrediction.ofClass(String.valueOf(all.size() + 1), classes, null, null));
     }
     return new PredictionList(
-        all, List.of(), "a", null, ModelType.MLP, Prediction.Stage.FINAL, "m", 1, 1, 1, true);
+        all,
+        List.of(),
+        "a",
+        null,
+        ModelType.MLP,
+        Prediction.Stage.FINAL,
+        "m",
+        1,
+        1,
+        1,
+        true,
+        List.of());
   }
 
   private void photos(String... names) throws IOException {

@@ -145,7 +145,7 @@ class RunStarterTest {
             switch (way) {
               case "submit" -> starter.submit(null, TaskRequest.DEFAULTS.withEpochs(100));
               case "clone" -> starter.vary("a", CloneRequest.SAME).runId();
-              case "continue" -> starter.proceed("a", new ContinueRequest(100)).runId();
+              case "continue" -> starter.proceed("a", new ContinueRequest(100, null)).runId();
               default -> starter.retry("a").runId();
             },
         window::openRun);

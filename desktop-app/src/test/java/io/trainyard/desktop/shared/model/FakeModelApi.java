@@ -99,7 +99,13 @@ final class FakeModelApi extends ModelApi {
         classes,
         pictureUse,
         3.2,
-        true);
+        true,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   @Override
@@ -126,7 +132,8 @@ final class FakeModelApi extends ModelApi {
           null,
           null,
           null,
-          new PredictedTags(given, 0.5));
+          new PredictedTags(given, 0.5),
+          null);
     }
     return "abc".equals(row.get("age"))
         ? answer.withNotes(
@@ -145,7 +152,7 @@ final class FakeModelApi extends ModelApi {
               if (name.endsWith(".heic")) {
                 String error =
                     "The picture " + ImportNote.FAULT_NO_CONVERTER.sentence("get it") + ".";
-                return new ItemPrediction(name, List.of(), null, error);
+                return ItemPrediction.ofClass(name, List.of(), null, error);
               }
               if (name.startsWith("untagged")) {
                 List<ClassProbability> all =
@@ -160,10 +167,11 @@ final class FakeModelApi extends ModelApi {
                     null,
                     null,
                     null,
-                    new PredictedTags(List.of(), 0.72));
+                    new PredictedTags(List.of(), 0.72),
+                    null);
               }
               double best = Double.parseDouble("0." + name.replaceAll("\\D", ""));
-              return new ItemPrediction(
+              return ItemPrediction.ofClass(
                   name,
                   List.of(
                       new ClassProbability(0, "cat", best),
@@ -273,7 +281,7 @@ final class FakeModelApi extends ModelApi {
   /** The details of a model that has learned who survived a shipwreck. */
   static ModelDetails tableDetails(String runId) {
     return new ModelDetails(
-        new ModelInputs(runId, List.of("no", "yes"), List.of(8), ShipTable.preparation()),
+        ModelInputs.of(runId, List.of("no", "yes"), List.of(8), ShipTable.preparation()),
         List.of(new ClassAccuracy("no", 90, 81, 95), new ClassAccuracy("yes", 60, 46, 55)));
   }
 
@@ -291,7 +299,11 @@ final class FakeModelApi extends ModelApi {
         225_034,
         2_703_221,
         NOW.minusSeconds(600),
-        List.of(labels));
+        List.of(labels),
+        null,
+        null,
+        null,
+        null);
   }
 
   /** A model with an encoder for pictures, whose estimate differs from its test accuracy. */
@@ -325,12 +337,23 @@ final class FakeModelApi extends ModelApi {
         NOW.minusSeconds(60),
         NOW.minusSeconds(50),
         null,
-        saved == null ? null : new Checkpoint("c" + saved, 9, epoch, saved, null),
+        saved == null ? null : new Checkpoint("c" + saved, 9, epoch, saved, null, null, null),
         List.of(),
-        new RunProgress(run, 1, RunProgress.Phase.TRAINING, epoch, 3, 100, 300, 0.3, 2400.0),
+        RunProgress.ofOneWorker(
+            run, 1, RunProgress.Phase.TRAINING, epoch, 3, 100, 300, 0.3, 2400.0),
         null,
         null,
         List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

@@ -55,13 +55,26 @@ class ImprovementLineTest {
 
     assertThat(
             shownFor(
-                new Improvement("better", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "")))
+                new Improvement(
+                    "better", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "", null, null)))
         .contains("Die Änderung hat geholfen:")
         .anyMatch(text -> text.startsWith("24 jetzt richtig und 1 jetzt falsch (+11,5 %)"));
     assertThat(
             shownFor(
                 new Improvement(
-                    "withinNoise", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "")))
+                    "withinNoise",
+                    "b",
+                    200,
+                    before,
+                    after,
+                    0.0,
+                    0.2,
+                    24,
+                    1,
+                    caveats,
+                    "",
+                    null,
+                    null)))
         .anyMatch(text -> text.endsWith("mit neuen Elementen."))
         .noneMatch(text -> text.contains("%"));
   }
@@ -99,7 +112,9 @@ class ImprovementLineTest {
     List<String> caveats = List.of(Improvement.NO_EARLIER_MODEL);
 
     assertThat(
-            shownFor(new Improvement("unknown", "", 0, null, null, null, null, 0, 0, caveats, "")))
+            shownFor(
+                new Improvement(
+                    "unknown", "", 0, null, null, null, null, 0, 0, caveats, "", null, null)))
         .isEmpty();
   }
 
@@ -107,7 +122,19 @@ class ImprovementLineTest {
   void showsOnlyWhatTheMasterFindsRelevant() throws Exception {
     Improvement unknown =
         new Improvement(
-            "unknown", "b", 0, null, null, null, null, 0, 0, List.of(Improvement.NO_ANSWERS), "");
+            "unknown",
+            "b",
+            0,
+            null,
+            null,
+            null,
+            null,
+            0,
+            0,
+            List.of(Improvement.NO_ANSWERS),
+            "",
+            null,
+            null);
 
     assertThat(shownFor(unknown.with(new Improvement.Relevance(true, false)))).isNotEmpty();
     assertThat(shownFor(unknown.with(new Improvement.Relevance(false, true)))).isEmpty();

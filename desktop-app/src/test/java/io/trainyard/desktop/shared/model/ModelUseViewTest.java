@@ -32,7 +32,7 @@ class ModelUseViewTest {
     models.add(FakeModelApi.model(run.runId(), ModelType.CNN, 0.9, "production"));
     try (TestMaster master = new TestMaster()) {
       master
-          .onEach("/api/v1/models", () -> new ModelList(models))
+          .onEach("/api/v1/models", () -> ModelList.of(models))
           .on("/api/v1/models/a/labels", models.get(0));
 
       List<String> words =

@@ -38,7 +38,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PredictTokensViewTest {
   private static final Estimate FORECAST =
-      new Estimate("mae", 2, 1, 3, 5, 28, null, null, new ForecastSpan(14, "day", "week", 2));
+      new Estimate(
+          "mae",
+          2,
+          1,
+          3,
+          5,
+          28,
+          null,
+          null,
+          new ForecastSpan(14, "day", "week", 2, null),
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null);
 
   @TempDir Path folder;
   private final FakeWindow window = new FakeWindow();
@@ -182,7 +198,8 @@ class PredictTokensViewTest {
         throw new TrainyardException(ErrorCode.NAME_TAKEN, "Taken.");
       }
       TokenView token =
-          new TokenView("id-" + request.name(), request.name(), request.label(), Instant.EPOCH);
+          new TokenView(
+              "id-" + request.name(), request.name(), request.label(), Instant.EPOCH, null);
       tokens.add(token);
       return new NewToken(token, "secret-of-" + request.name());
     }
@@ -202,7 +219,7 @@ class PredictTokensViewTest {
       if (broken) {
         throw new TrainyardException(ErrorCode.MODEL_NOT_FOUND, "It is gone.");
       }
-      return new PictureItems(false);
+      return new PictureItems(false, false);
     }
   }
 }

@@ -106,7 +106,7 @@ class PredictionCardTest {
 
   @Test
   void saysWhatWasDoneToAPicture() throws Exception {
-    api.pictureUse = new PictureUse(300, 200, true, true).with(true, true);
+    api.pictureUse = new PictureUse(300, 200, true, true, null, null).with(true, true);
     ModelRow row = ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97));
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     List<String> shown =
@@ -117,7 +117,7 @@ class PredictionCardTest {
               StackPane root = new StackPane(card);
               root.getStylesheets().add(StyleSheets.sheet("shared/model/model.css"));
               StyleSheets.apply(new Scene(root, NARROWEST, 356), Theme.LIGHT);
-              prediction.ask(new ModelQuestion.FileItem(() -> new byte[1]));
+              prediction.ask(new ModelQuestion.FileItem(() -> new byte[1], false, null));
               held.doAll();
               root.applyCss();
               root.layout();
@@ -190,17 +190,17 @@ class PredictionCardTest {
 
   @Test
   void asksForNoSimilarPicturesOfAClip() throws Exception {
-    SoundPreparation sound = new SoundPreparation(SoundPreparation.RATE, null);
+    SoundPreparation sound = new SoundPreparation(SoundPreparation.RATE, null, null);
     api.details.put(
         "a",
-        new ModelDetails(new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of()));
+        new ModelDetails(ModelInputs.of("a", List.of("0"), sound.itemShape(), sound), List.of()));
     PredictionViewModel prediction =
         new PredictionViewModel(
             ModelRow.finished(FakeModelApi.pretrained("a", 0.9, 0.9)), api, held.tasks());
     prediction.loadDetails(() -> {});
     held.doAll();
 
-    prediction.ask(new ModelQuestion.FileItem(() -> new byte[1]));
+    prediction.ask(new ModelQuestion.FileItem(() -> new byte[1], false, null));
     held.doAll();
 
     assertThat(api.requests).isNotEmpty().noneMatch(asked -> asked.startsWith("similar"));

@@ -37,7 +37,23 @@ class SaveModelMenuTest {
   @Test
   void aForecastHasNoOnnxFormAndWarnsOfItsHistory() throws Exception {
     Estimate forecast =
-        new Estimate("error", 2, 1, 3, 5, 28, null, null, new ForecastSpan(14, "day", "week", 2));
+        new Estimate(
+            "error",
+            2,
+            1,
+            3,
+            5,
+            28,
+            null,
+            null,
+            new ForecastSpan(14, "day", "week", 2, null),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
 
     saveAll(
         SampleRuns.run(

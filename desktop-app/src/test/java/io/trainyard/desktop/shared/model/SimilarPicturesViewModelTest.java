@@ -44,6 +44,6 @@ class SimilarPicturesViewModelTest {
   }
 
   private static ModelQuestion.FileItem picture(int bytes) {
-    return new ModelQuestion.FileItem(() -> new byte[bytes]);
+    return new ModelQuestion.FileItem(() -> new byte[bytes], false, null);
   }
 }

@@ -32,7 +32,7 @@ class TriedModelsTest {
     finished("a");
     for (int length = 1; length <= 5; length++) {
       byte[] picture = new byte[length];
-      tried.ask(new ModelQuestion.FileItem(() -> picture));
+      tried.ask(new ModelQuestion.FileItem(() -> picture, false, null));
     }
     assertThat(held.waiting()).isEqualTo(1);
 
@@ -45,7 +45,7 @@ class TriedModelsTest {
   @Test
   void ignoresAPredictionForAClearedDrawing() {
     finished("a");
-    tried.ask(new ModelQuestion.FileItem(() -> new byte[3]));
+    tried.ask(new ModelQuestion.FileItem(() -> new byte[3], false, null));
     tried.ask(null);
     held.doAll();
 
@@ -56,7 +56,7 @@ class TriedModelsTest {
   void repeatsThePredictionForANewCheckpoint() {
     finished();
     learning(1, 500);
-    tried.ask(new ModelQuestion.FileItem(() -> new byte[3]));
+    tried.ask(new ModelQuestion.FileItem(() -> new byte[3], false, null));
     held.doAll();
     learning(1, 500);
     held.doAll();
@@ -72,7 +72,7 @@ class TriedModelsTest {
   void showsAFailureUntilTheNextImageSucceeds() {
     finished("a");
     api.down = true;
-    tried.ask(new ModelQuestion.FileItem(() -> new byte[3]));
+    tried.ask(new ModelQuestion.FileItem(() -> new byte[3], false, null));
     held.doAll();
     assertThat(answer())
         .isInstanceOfSatisfying(
@@ -81,7 +81,7 @@ class TriedModelsTest {
     held.doAll();
 
     api.down = false;
-    tried.ask(new ModelQuestion.FileItem(() -> new byte[3]));
+    tried.ask(new ModelQuestion.FileItem(() -> new byte[3], false, null));
     held.doAll();
 
     assertThat(answer()).isInstanceOf(PredictionState.Predicted.class);
@@ -135,7 +135,7 @@ class TriedModelsTest {
     api.details.put("ship", FakeModelApi.tableDetails("ship"));
     api.detailsProblem = new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "No master answers.");
     finished("ship");
-    tried.ask(new ModelQuestion.FileItem(() -> new byte[3]));
+    tried.ask(new ModelQuestion.FileItem(() -> new byte[3], false, null));
     held.doAll();
     PredictionViewModel ship = tried.models().get(0);
 
@@ -169,7 +169,7 @@ class TriedModelsTest {
   void aModelOfAMasterThatCannotTellTakesPictures() {
     api.detailsProblem = new TrainyardException(ErrorCode.NOT_FOUND, "There is no such route.");
     finished("digits");
-    tried.ask(new ModelQuestion.FileItem(() -> new byte[3]));
+    tried.ask(new ModelQuestion.FileItem(() -> new byte[3], false, null));
     held.doAll();
 
     assertThat(api.requests).containsExactly("predict digits 3");

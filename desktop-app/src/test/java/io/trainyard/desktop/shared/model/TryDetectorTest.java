@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 class TryDetectorTest {
   private static final Translations ENGLISH = new Translations(Language.ENGLISH);
-  private static final PictureUse SIZE = new PictureUse(2000, 1000, false, false);
+  private static final PictureUse SIZE = new PictureUse(2000, 1000, false, false, null, null);
   private static final ModelRow DETECTOR =
       new ModelRow(
           "a",
@@ -79,7 +79,7 @@ class TryDetectorTest {
           new PicturePreparation(
               PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"));
       return new ModelDetails(
-          new ModelInputs(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes), List.of());
+          ModelInputs.of(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes), List.of());
     }
 
     @Override
@@ -112,7 +112,7 @@ class TryDetectorTest {
           .map(
               name ->
                   name.startsWith("broken")
-                      ? new ItemPrediction(name, List.of(), null, "Damaged.")
+                      ? ItemPrediction.ofClass(name, List.of(), null, "Damaged.")
                       : new ItemPrediction(
                           name,
                           List.of(),

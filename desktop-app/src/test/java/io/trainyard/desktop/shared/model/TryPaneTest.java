@@ -239,7 +239,15 @@ class TryPaneTest {
         ready(
             details(
                 new TablePreparation(
-                    List.of(), List.of("review"), true, null, ",", List.of(review))),
+                    List.of(),
+                    List.of("review"),
+                    true,
+                    null,
+                    ",",
+                    List.of(review),
+                    null,
+                    null,
+                    null)),
             Language.ENGLISH);
     Path texts = Files.createDirectory(folder.resolve("texts"));
     Files.writeString(texts.resolve("review-8.txt"), "Dull.");
@@ -250,7 +258,7 @@ class TryPaneTest {
   @Test
   void drawsAndAnswersAClipAndListsTheWindowsOfALongerOne() throws Exception {
     TryPane pane =
-        ready(details(new SoundPreparation(SoundPreparation.RATE, null)), Language.ENGLISH);
+        ready(details(new SoundPreparation(SoundPreparation.RATE, null, null)), Language.ENGLISH);
     Path clip = Files.write(folder.resolve("bark.ogg"), PlainWav.of(new float[8_000]));
     Path walk = Files.write(folder.resolve("walk.ogg"), PlainWav.of(new float[32_000]));
     api.answersCsv =
@@ -278,12 +286,12 @@ class TryPaneTest {
   }
 
   private static ModelDetails photos() {
-    return details(new PicturePreparation(PicturePreparation.Fit.PAD));
+    return details(PicturePreparation.of(PicturePreparation.Fit.PAD));
   }
 
   private static ModelDetails details(Preparation preparation) {
     return new ModelDetails(
-        new ModelInputs("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of());
+        ModelInputs.of("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of());
   }
 
   @Test

@@ -33,19 +33,18 @@ record ClusterStatusJson(
     services = List.copyOf(services);
   }
 
-  private ClusterStatusJson(@Nullable Cluster cluster, List<ServiceView> services) {
-    this(cluster, services, null, null, null);
-  }
-
   static ClusterStatusJson of(Optional<LocalClusterStatus> status, Map<String, String> runs) {
     if (status.isEmpty()) {
-      return new ClusterStatusJson(null, List.of());
+      return new ClusterStatusJson(null, List.of(), null, null, null);
     }
     LocalClusterStatus now = status.get();
     return new ClusterStatusJson(
         new Cluster(
             now.topology(), now.phase(), now.copies(), now.totalMemory(), now.move().orElse(null)),
-        now.services().stream().map(service -> ServiceView.of(service, runs)).toList());
+        now.services().stream().map(service -> ServiceView.of(service, runs)).toList(),
+        null,
+        null,
+        null);
   }
 
   static ClusterStatusJson of(List<ComposeContainer> containers) {
@@ -53,7 +52,10 @@ record ClusterStatusJson(
     LocalClusterPhase phase = ready ? LocalClusterPhase.READY : LocalClusterPhase.STARTING;
     return new ClusterStatusJson(
         containers.isEmpty() ? null : new Cluster("compose", phase, COMPOSE_COPIES, null, null),
-        containers.stream().map(ServiceView::of).toList());
+        containers.stream().map(ServiceView::of).toList(),
+        null,
+        null,
+        null);
   }
 
   ClusterStatusJson withHealth(Optional<Health> health) {

@@ -91,7 +91,7 @@ public final class JoinCommand implements Callable<Integer> {
     if (token.isEmpty()) {
       throw new UsageException("The token is missing; copy the whole line of the invitation.");
     }
-    Invitation invitation = new Invitation(gateway, JoinToken.parse(typedToken()));
+    Invitation invitation = new Invitation(gateway, JoinToken.parse(typedToken()), null);
     if (!invitation.token().lends()) {
       return joinWithoutLending(own, invitation);
     }

@@ -115,12 +115,12 @@ public final class StatusCommand extends ProcessCommand {
   }
 
   private TrainyardClient node(URI address, Duration limit) {
-    ClientConfig config = new ClientConfig(List.of(address), cluster.token(), limit, limit);
+    ClientConfig config = new ClientConfig(List.of(address), cluster.token(), limit, limit, null);
     return TrainyardClient.ofOwnCluster(config, console.home().tokenFile());
   }
 
   private static Optional<Health> health(URI master) {
-    ClientConfig config = new ClientConfig(List.of(master), "", HEALTH_LIMIT, HEALTH_LIMIT);
+    ClientConfig config = new ClientConfig(List.of(master), "", HEALTH_LIMIT, HEALTH_LIMIT, null);
     return ifAnswered(new TrainyardClient(config).cluster()::health);
   }
 

@@ -55,7 +55,7 @@ final class EncoderFetchCommand extends ClusterCommand {
       }
     }
     if (json) {
-      output.printJson(new EncoderList(stored));
+      output.printJson(EncoderList.of(stored));
     }
     return ExitCode.OK;
   }

@@ -25,7 +25,7 @@ public final class ModelListCommand extends ListCommand {
   @Override
   public Integer call() {
     ModelList all = context.client().models().list();
-    ModelList models = mine ? new ModelList(wanted(all.models(), ModelView::submittedBy)) : all;
+    ModelList models = mine ? ModelList.of(wanted(all.models(), ModelView::submittedBy)) : all;
     DatasetNames datasets = datasetNames(models.models().stream().map(ModelView::dataset));
     String empty = none("models", "`trainyard train cnn` trains one.");
     context.terminal().printList(json, models, table(models, datasets), empty);

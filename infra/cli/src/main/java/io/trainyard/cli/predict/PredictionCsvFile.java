@@ -49,7 +49,7 @@ final class PredictionCsvFile implements PredictionView {
   @Override
   public void failed(Path file, String sentence) {
     failed.add(file, sentence);
-    csv.add(file.toString(), new ItemPrediction("", List.of(), null, sentence));
+    csv.add(file.toString(), ItemPrediction.ofClass("", List.of(), null, sentence));
   }
 
   @Override

@@ -129,7 +129,7 @@ public final class RunListCommand extends ListCommand {
 
   private RunQuery query() {
     Archived archived = all ? Archived.ALL : Archived.FALSE;
-    return new RunQuery(state, model, tag, text, archived, sort, limit, 0)
+    return new RunQuery(state, model, tag, text, archived, sort, limit, 0, null, null)
         .withTrials(trials ? null : RunQuery.NO_TRIALS);
   }
 

@@ -31,8 +31,8 @@ import picocli.CommandLine.ExitCode;
 /** Queues a script, follows its output and fetches its results. */
 public record QueuedScript(
     CommandContext context, boolean json, boolean detach, ScriptMessages messages) {
-  public QueuedScript(CommandContext context, boolean json, boolean detach) {
-    this(context, json, detach, new ScriptMessages(context.terminal(), ""));
+  public static QueuedScript of(CommandContext context, boolean json, boolean detach) {
+    return new QueuedScript(context, json, detach, new ScriptMessages(context.terminal(), ""));
   }
 
   /** Puts a script into the queue. */

@@ -57,7 +57,7 @@ public final class RunCommand extends ClusterCommand {
     if (!queue.wanted) {
       return new LocalScript(context, json, new ScriptMessages(context.terminal(), "")).run(local);
     }
-    QueuedScript queued = new QueuedScript(context, json, queue.detach);
+    QueuedScript queued = QueuedScript.of(context, json, queue.detach);
     return queued.run(
         () -> {
           ScriptRequest request = request(queue.send(Path.of("").toRealPath(), queued));

@@ -88,6 +88,6 @@ record FinishedRunJson(
 
   private static RunError errorOf(RunView run) {
     RunError error = run.error();
-    return error == null ? new RunError(run.stateName(), run.reason()) : error;
+    return error == null ? RunError.of(run.stateName(), run.reason()) : error;
   }
 }

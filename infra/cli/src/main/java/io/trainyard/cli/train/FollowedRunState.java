@@ -166,7 +166,7 @@ record FollowedRunState(
     }
     return workers != null && workers.count() == count
         ? workers
-        : new RunWorkers(count, 0, List.of());
+        : RunWorkers.unlimited(count, 0, List.of());
   }
 
   private FollowedRunState at(Metric.Epoch point) {

@@ -28,7 +28,7 @@ public final class RetryCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     RunView parent = RunLookup.find(context.client(), run);
     if (parent.script() != null) {
-      return new QueuedScript(context, how.json(), how.detach())
+      return QueuedScript.of(context, how.json(), how.detach())
           .run(() -> context.client().runs().retry(parent.runId()));
     }
     return new SubmitAndFollow(context, how)

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ComputersViewTest {
-  private static final Computer LAB = new Computer("lab", 8, 16_000_000_000L, null, 6);
-  private static final Computer RELEASED = new Computer("old", 4, 8_000_000_000L, null);
+  private static final Computer LAB =
+      new Computer("lab", 8, 16_000_000_000L, null, 6, null, null, null);
+  private static final Computer RELEASED =
+      new Computer("old", 4, 8_000_000_000L, null, null, null, null, null);
 
   @Test
   void theWorkersOfOneComputerShareItsThreads() {

@@ -33,7 +33,12 @@ class HistoryCommandTest {
                 new EventList(
                     List.of(
                         new ClusterEvent(
-                            "NEWER", "redis", THEN, null, exchange.getRequestURI().getQuery())))));
+                            "NEWER",
+                            "redis",
+                            THEN,
+                            null,
+                            exchange.getRequestURI().getQuery(),
+                            null)))));
 
     assertThat(cluster.run("history", "--hours", "720")).isZero();
     assertThat(cluster.out()).contains("Alert: hours=720");
@@ -46,8 +51,8 @@ class HistoryCommandTest {
         "/api/v1/cluster/load",
         new LoadHistory(
             List.of(
-                new Sample(THEN, 0.5, null, null, null, 3.0),
-                new Sample(later, 0.25, null, null, null, null)),
+                new Sample(THEN, 0.5, null, null, null, 3.0, null),
+                new Sample(later, 0.25, null, null, null, null, null)),
             new LoadHistory.Period(
                 THEN, later, List.of(new LoadHistory.Gap(THEN, later)), List.of())));
 

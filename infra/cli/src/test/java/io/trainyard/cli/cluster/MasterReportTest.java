@@ -108,7 +108,9 @@ class MasterReportTest {
             "master",
             "1",
             1,
-            List.of(new Health.Dependency("kafka", kafka, null, "why")));
+            List.of(Health.Dependency.of("kafka", kafka, null, "why")),
+            null,
+            null);
     return new MasterReport(
         new ClusterView(kafka.name(), "1", health, workers, List.of(), 0, 1),
         Map.of("3f2a", "mnist-cnn-3"),
@@ -116,7 +118,7 @@ class MasterReportTest {
   }
 
   private static WorkerView helper(String id, String state) {
-    return new WorkerView(state, id, "a", "cpu", 1, 1, List.of(), null, null, "3f2a");
+    return new WorkerView(state, id, "a", "cpu", 1, 1, List.of(), null, null, "3f2a", null);
   }
 
   private static ServiceStatus up(String name, ServiceKind kind) {

@@ -151,7 +151,7 @@ class CompareCommandTest {
         "/api/v1/datasets",
         exchange -> {
           requests.incrementAndGet();
-          CommandTestCluster.json(exchange, 200, new DatasetList(List.of(), List.of()));
+          CommandTestCluster.json(exchange, 200, new DatasetList(List.of(), List.of(), null));
         });
     serve(learned("r-1", "a".repeat(64)), learned("r-2", "b".repeat(64)));
 
@@ -183,7 +183,7 @@ class CompareCommandTest {
     for (RunView run : runs) {
       String path = "/api/v1/runs/" + run.runId();
       cluster.on(path, run);
-      cluster.on(path + "/metrics", new MetricHistory(run.runId(), 0, points(run.runId())));
+      cluster.on(path + "/metrics", new MetricHistory(run.runId(), 0, points(run.runId()), null));
     }
   }
 
@@ -206,7 +206,15 @@ class CompareCommandTest {
                         3,
                         losses[i],
                         2_000,
-                        CommandTestCluster.NOW)));
+                        CommandTestCluster.NOW,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null)));
     IntStream.range(0, accuracies.length)
         .forEach(
             i ->
@@ -224,7 +232,8 @@ class CompareCommandTest {
                         accuracies[i],
                         1,
                         2_000,
-                        CommandTestCluster.NOW)));
+                        CommandTestCluster.NOW,
+                        null)));
     return points;
   }
 

@@ -142,14 +142,15 @@ class DatasetAddCommandTest extends DatasetAddFixture {
         values,
         number ? "0.42" : null,
         number ? "80" : null,
-        example);
+        example,
+        null);
   }
 
   @Test
   void saysThatTheSameDataHasAnotherName() {
     StoreAnswer stored =
         new StoreAnswer(
-            "present", "d1", "iris", "upload", false, 149, 3, 1490, 1402, 1, 0.3, "flowers");
+            "present", "d1", "iris", "upload", false, 149, 3, 1490, 1402, 1, 0.3, "flowers", null);
 
     assertThat(DatasetText.stored(stored))
         .first()

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A master that answers uploads, and a table to upload. */
 abstract class DatasetAddFixture {
   private static final StoreAnswer STORED =
-      new StoreAnswer("stored", "d1", "iris", "upload", false, 149, 3, 1490, 1402, 1, 0.3);
+      new StoreAnswer(
+          "stored", "d1", "iris", "upload", false, 149, 3, 1490, 1402, 1, 0.3, null, null);
 
   @TempDir Path folder;
   final CommandTestCluster cluster = new CommandTestCluster();
@@ -78,8 +79,15 @@ abstract class DatasetAddFixture {
             List.of(),
             p.warnings(),
             p.samples(),
-            columns);
+            columns,
+            null,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            null);
     return new StagedUpload(
-        "staged", staged.id(), staged.name(), staged.stagedAt(), staged.expiresAt(), without);
+        "staged", staged.id(), staged.name(), staged.stagedAt(), staged.expiresAt(), without, null);
   }
 }

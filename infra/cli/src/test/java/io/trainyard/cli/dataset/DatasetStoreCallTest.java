@@ -35,7 +35,7 @@ class DatasetStoreCallTest {
   @Test
   void reportsEachStepOnceWhileTheMasterStoresTheDataset() throws Exception {
     StoreAnswer answer =
-        new StoreAnswer("stored", "f5", "mnist", "x", false, 70_000, 12, 5, 4, 1, 2.0);
+        new StoreAnswer("stored", "f5", "mnist", "x", false, 70_000, 12, 5, 4, 1, 2.0, null, null);
     CountDownLatch lookedAt = new CountDownLatch(4);
     AtomicInteger looks = new AtomicInteger();
     cluster.on(
@@ -45,7 +45,8 @@ class DatasetStoreCallTest {
               looks.incrementAndGet() <= 2
                   ? new Storing("mnist", Step.FETCHING, 2_500_000, 9_900_000)
                   : new Storing("mnist", Step.STORING, 12_722, 70_000);
-          CommandTestCluster.json(exchange, 200, new DatasetList(List.of(), List.of(storing)));
+          CommandTestCluster.json(
+              exchange, 200, new DatasetList(List.of(), List.of(storing), null));
           lookedAt.countDown();
         });
     cluster.on(

@@ -27,7 +27,7 @@ class ModelCommandsTest {
   @BeforeEach
   void models() throws IOException {
     model = Json.read(Golden.answer(Route.MODEL).orElseThrow(), ModelView.class);
-    cluster.on("/api/v1/models", new ModelList(List.of(model)));
+    cluster.on("/api/v1/models", ModelList.of(List.of(model)));
     cluster.on("/api/v1/models/" + model.runId(), this::answer);
   }
 

@@ -32,8 +32,7 @@ class ModelExportCommandTest {
     ModelView model = Json.read(Golden.answer(Route.MODEL).orElseThrow(), ModelView.class);
     models.add(model);
     cluster.on(
-        "/api/v1/models",
-        exchange -> CommandTestCluster.json(exchange, 200, new ModelList(models)));
+        "/api/v1/models", exchange -> CommandTestCluster.json(exchange, 200, ModelList.of(models)));
     cluster.on(
         "/api/v1/models/" + model.id() + "/onnx",
         exchange -> {

@@ -79,7 +79,7 @@ class ModelThresholdCommandTest {
     model.remove("threshold");
     String path = "/api/v1/models/" + model.get("runId").asText();
     cluster.on(
-        "/api/v1/models", new ModelList(List.of(Json.read(Json.bytes(model), ModelView.class))));
+        "/api/v1/models", ModelList.of(List.of(Json.read(Json.bytes(model), ModelView.class))));
     cluster.on(path + "/assessment", assessment);
     cluster.on(
         path + "/threshold",

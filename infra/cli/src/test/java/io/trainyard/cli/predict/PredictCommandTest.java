@@ -43,16 +43,16 @@ class PredictCommandTest {
   private String lastRows = "";
   private byte[] inputs =
       Json.bytes(
-          new ModelInputs(
+          ModelInputs.of(
               "r",
               List.of("cat", "dog"),
               List.of(8, 8),
-              new PicturePreparation(PicturePreparation.Fit.PAD)));
+              PicturePreparation.of(PicturePreparation.Fit.PAD)));
 
   @BeforeEach
   void models() throws IOException {
     ModelView model = Json.read(Golden.answer(Route.MODEL).orElseThrow(), ModelView.class);
-    cluster.on("/api/v1/models", new ModelList(List.of(model)));
+    cluster.on("/api/v1/models", ModelList.of(List.of(model)));
     cluster.on("/api/v1/models/" + model.runId(), this::answer);
   }
 
@@ -104,7 +104,8 @@ class PredictCommandTest {
             file ->
                 predictions.add(
                     file.group(1).startsWith("text")
-                        ? new ItemPrediction(file.group(1), List.of(), null, "It is no picture.")
+                        ? ItemPrediction.ofClass(
+                            file.group(1), List.of(), null, "It is no picture.")
                         : cat(file.group(1))));
     return predictions.isEmpty() ? List.of(cat("1")) : predictions;
   }
@@ -114,7 +115,7 @@ class PredictCommandTest {
       List<ClassProbability> all =
           List.of(new ClassProbability(1, "big", 0.5), new ClassProbability(0, "red", 0.25));
       PredictedTags tags = new PredictedTags(List.of("red", "big"), 0.125);
-      return new ItemPrediction(item, all, null, null, null, null, null, null, tags);
+      return new ItemPrediction(item, all, null, null, null, null, null, null, tags, null);
     }
     Boolean unfamiliar = item.startsWith("sun") ? true : null;
     return new ItemPrediction(
@@ -124,6 +125,8 @@ class PredictCommandTest {
         null,
         null,
         unfamiliar,
+        null,
+        null,
         null,
         null);
   }
@@ -143,7 +146,8 @@ class PredictCommandTest {
           golden.epoch(),
           golden.iteration(),
           3 * Math.max(1, predictions.size()),
-          true);
+          true,
+          List.of());
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
@@ -191,8 +195,16 @@ class PredictCommandTest {
     TextColumn review = new TextColumn("review", "Fine.", true, 256, 40);
     TablePreparation table =
         new TablePreparation(
-            List.of(), List.of("review", "stars"), true, "stars", ",", List.of(review));
-    inputs = Json.bytes(new ModelInputs("r", List.of("1", "5"), List.of(1), table));
+            List.of(),
+            List.of("review", "stars"),
+            true,
+            "stars",
+            ",",
+            List.of(review),
+            null,
+            null,
+            null);
+    inputs = Json.bytes(ModelInputs.of("r", List.of("1", "5"), List.of(1), table));
   }
 
   @Test

@@ -53,10 +53,10 @@ class PredictObjectsTest {
         new PicturePreparation(
             PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("CSV"));
     String path = "/api/v1/models/" + model.runId();
-    cluster.on("/api/v1/models", new ModelList(List.of(model)));
+    cluster.on("/api/v1/models", ModelList.of(List.of(model)));
     cluster.on(
         path + "/inputs",
-        new ModelInputs("r", List.of("fish", "ray", "shark"), List.of(28, 28, 3), boxes));
+        ModelInputs.of("r", List.of("fish", "ray", "shark"), List.of(28, 28, 3), boxes));
     cluster.on(path + "/predictions", this::answer);
     for (String name : List.of("a/broken.png", "a/empty.png", "b/reef.png", "annotations.csv")) {
       write(name);
@@ -156,19 +156,20 @@ class PredictObjectsTest {
             1,
             1,
             1,
-            true));
+            true,
+            List.of()));
   }
 
   private static ItemPrediction prediction(String file) {
     if (file.startsWith("broken")) {
-      return new ItemPrediction(file, List.of(), null, "It is no picture.");
+      return ItemPrediction.ofClass(file, List.of(), null, "It is no picture.");
     }
     PredictedObjects objects =
         new PredictedObjects(file.startsWith("empty") ? List.of() : BOXES, 0.2, 0.4);
     return new ItemPrediction(
         file,
         List.of(),
-        new PictureUse(40, 30, false, false),
+        new PictureUse(40, 30, false, false, null, null),
         null,
         null,
         null,

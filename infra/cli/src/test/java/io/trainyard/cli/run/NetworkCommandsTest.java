@@ -187,7 +187,8 @@ class NetworkCommandsTest {
             null,
             0.001,
             new NetworkSample(at, List.of()),
-            List.of(TOO_LOW));
+            List.of(TOO_LOW),
+            null);
     return "event: metric\ndata: " + Json.text(point) + "\n\n";
   }
 

@@ -136,7 +136,10 @@ class ResultCommandsTest {
 
   private void show(List<List<Integer>> confusion, List<String> names) {
     PhaseTimes times = new PhaseTimes(0, 0, 0, 0, 0);
-    RunResult result = new RunResult("m", 1, 1, 1, 1, 0, null, 0, 0, confusion, 1, times);
+    RunResult result =
+        new RunResult(
+            "m", 1, 1, 1, 1, 0, null, 0, 0, confusion, 1, times, null, null, null, null, null,
+            List.of(), null, List.of());
     cluster.on(ASSESSMENT, Assessment.of(result, names));
     assertThat(cluster.run("show", "last")).isZero();
   }
@@ -176,7 +179,7 @@ class ResultCommandsTest {
         List.of(new ColumnImportance("area", 9000, 500), new ColumnImportance("door", 90, 500));
     cluster.on(
         ASSESSMENT,
-        new Assessment(
+        Assessment.withoutVerdict(
             estimate,
             List.of(),
             List.of(),
@@ -247,10 +250,10 @@ class ResultCommandsTest {
   @Test
   void showsTheThresholdAndConfidenceOfEachTag() {
     Estimate estimate = Estimate.ofAccuracy(0.6, 0.2, 100, 100).withTags(new TagRates(0.75, 0.5));
-    ClassFigures red = new ClassFigures("red", 60, 30, 40, 0.75, 0.5, 0.31, 0.8);
+    ClassFigures red = new ClassFigures("red", 60, 30, 40, 0.75, 0.5, 0.31, 0.8, null);
     cluster.on(
         ASSESSMENT,
-        new Assessment(
+        Assessment.withoutVerdict(
             estimate,
             List.of(),
             List.of(red),
@@ -273,7 +276,8 @@ class ResultCommandsTest {
     Estimate estimate =
         Estimate.ofAccuracy(0.8, 0, 40, 40)
             .withBoxes(new DetectionRates(0.5, 0.42, 100, 87, 6, 0.83, 0.91));
-    ClassFigures fish = new ClassFigures("fish", 100, 87, 93, 0.94, 0.87).withAp50(0.8);
+    ClassFigures fish =
+        new ClassFigures("fish", 100, 87, 93, 0.94, 0.87, null, null, null).withAp50(0.8);
     ObjectNode json =
         ((ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-1"))))
             .put("predictsBoxes", true);
@@ -283,7 +287,7 @@ class ResultCommandsTest {
       own.on("/api/v1/runs", new RunList(List.of(run), 1)).on("/api/v1/runs/r-1", run);
       own.on(
           ASSESSMENT,
-          new Assessment(
+          Assessment.withoutVerdict(
               estimate,
               List.of(),
               List.of(fish),

@@ -218,7 +218,7 @@ class SearchCommandTest {
   /** Accepts a search and then answers with these states, one after the other. */
   private void accepting(SearchView... states) {
     ConcurrentLinkedQueue<SearchView> next = new ConcurrentLinkedQueue<>(List.of(states));
-    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of()));
+    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of(), null));
     cluster.on("/api/v1/datasets/mnist", MNIST);
     cluster.on(
         "/api/v1/searches",
@@ -243,5 +243,7 @@ class SearchCommandTest {
           54_880_000,
           11_060_000,
           1,
-          4.2);
+          4.2,
+          null,
+          null);
 }

@@ -47,7 +47,18 @@ class SearchProgressTextTest {
     settings.put("weightDecay", 0.001);
     settings.put("warmupEpochs", 1.5);
     TrialView trial =
-        new TrialView(7, "r-0d5e8b17c2a94f63", RunState.RUNNING, "", settings, 3, 0.914, null);
+        new TrialView(
+            7,
+            "r-0d5e8b17c2a94f63",
+            RunState.RUNNING,
+            "",
+            settings,
+            3,
+            0.914,
+            null,
+            null,
+            null,
+            null);
 
     List<String> lines = TrialTable.lines(List.of(trial), ScoreMetric.ACCURACY, terminal(80));
 
@@ -59,7 +70,8 @@ class SearchProgressTextTest {
 
   @Test
   void tableOfTrialsNamesTheMetricOfTheSearch() {
-    TrialView trial = new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null);
+    TrialView trial =
+        new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null, null, null, null);
 
     assertThat(TrialTable.lines(List.of(trial), ScoreMetric.LOSS, terminal(80)))
         .containsExactly(
@@ -90,7 +102,17 @@ class SearchProgressTextTest {
         like.bestAccuracy(),
         null,
         like.command(),
-        like.trials());
+        like.trials(),
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        null);
   }
 
   private String lastDrawn() {

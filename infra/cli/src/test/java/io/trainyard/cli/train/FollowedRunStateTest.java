@@ -28,7 +28,20 @@ class FollowedRunStateTest {
   void progressIsCompleteAfterTheLastEpochOfARunThatStoppedEarly() {
     Metric.Epoch last =
         new Metric.Epoch(
-            "r", 1, 2, "worker-1", 1, 1, 430, 0.2, 0.1, 0.97, 10, 1000, CommandTestCluster.NOW);
+            "r",
+            1,
+            2,
+            "worker-1",
+            1,
+            1,
+            430,
+            0.2,
+            0.1,
+            0.97,
+            10,
+            1000,
+            CommandTestCluster.NOW,
+            null);
 
     FollowedRunState now =
         start.after(iteration(1, 1, 430, 860, 1000)).after(new StreamEvent.Point(last));
@@ -86,7 +99,15 @@ class FollowedRunStateTest {
             total,
             0.25,
             imagesPerSecond,
-            CommandTestCluster.NOW));
+            CommandTestCluster.NOW,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null));
   }
 
   static StreamEvent epoch(int attempt, long sequence, double accuracy) {
@@ -104,6 +125,7 @@ class FollowedRunStateTest {
             accuracy,
             10,
             1000,
-            CommandTestCluster.NOW));
+            CommandTestCluster.NOW,
+            null));
   }
 }

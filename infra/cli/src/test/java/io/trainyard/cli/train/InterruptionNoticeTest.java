@@ -160,6 +160,16 @@ class InterruptionNoticeTest {
         1,
         List.of(),
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

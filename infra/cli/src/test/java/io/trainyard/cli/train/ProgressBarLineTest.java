@@ -32,7 +32,7 @@ class ProgressBarLineTest {
   @Test
   void showsWhatEachWorkerContributesUntilTheirNumberChanges() {
     List<WorkerSpeed> speeds = List.of(new WorkerSpeed("a", 2700), new WorkerSpeed("b", 2530));
-    FollowedRunState two = HALF.after(withWorkers(2, new RunWorkers(2, 0.061, speeds)));
+    FollowedRunState two = HALF.after(withWorkers(2, RunWorkers.unlimited(2, 0.061, speeds)));
 
     assertThat(ProgressBarLine.of(two.after(withWorkers(2, null)), 160, false))
         .endsWith("5,230 items/s on 2 workers  (2,700 + 2,530, 6 % exchanging)");
@@ -55,7 +55,25 @@ class ProgressBarLineTest {
   private static StreamEvent withWorkers(@Nullable Integer count, @Nullable RunWorkers workers) {
     return new StreamEvent.Point(
         new Metric.Iteration(
-            "r", 1, 4, "a", 1, 2, 430, 860, 0.25, 5230, Instant.EPOCH, count, null, null, workers));
+            "r",
+            1,
+            4,
+            "a",
+            1,
+            2,
+            430,
+            860,
+            0.25,
+            5230,
+            Instant.EPOCH,
+            count,
+            null,
+            null,
+            workers,
+            null,
+            null,
+            null,
+            null));
   }
 
   @Test

@@ -59,7 +59,7 @@ abstract class TrainCommandFixture {
   }
 
   void withMnist() {
-    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of()));
+    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of(), null));
     cluster.on("/api/v1/datasets/mnist", stored("mnist", false));
   }
 
@@ -106,6 +106,8 @@ abstract class TrainCommandFixture {
         54_880_000,
         11_060_000,
         1,
-        4.2);
+        4.2,
+        null,
+        null);
   }
 }

@@ -173,7 +173,7 @@ class TrainCommandTest extends TrainCommandFixture {
 
   @Test
   void warnsAndTrainsOnSyntheticDigitsIfMnistIsNotAvailable() {
-    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of()));
+    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of(), null));
     cluster.on(
         "/api/v1/datasets/mnist",
         exchange -> {

@@ -43,7 +43,7 @@ class TrainFileTest {
   @BeforeEach
   void answer() throws IOException {
     table = Files.writeString(folder.resolve("iris.csv"), "1,a\n2,b\n").toString();
-    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of()));
+    cluster.on("/api/v1/datasets", new DatasetList(List.of(), List.of(), null));
     cluster.on("/api/v1/uploads", this::upload);
     cluster.on("/api/v1/runs/r-1", ExampleRuns.queued("r-1", null));
     cluster.on(

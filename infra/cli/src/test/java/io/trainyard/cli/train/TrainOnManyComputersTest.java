@@ -51,8 +51,8 @@ class TrainOnManyComputersTest {
         .mapToObj(
             i ->
                 i < 8
-                    ? new ComputerWork("pc" + i, 0.125, i == 0 ? null : 60.0, null, null)
-                    : new ComputerWork("pc" + i, 0, null, null, "SHORT_RUN"))
+                    ? new ComputerWork("pc" + i, 0.125, i == 0 ? null : 60.0, null, null, null)
+                    : new ComputerWork("pc" + i, 0, null, null, "SHORT_RUN", null))
         .toList();
   }
 

@@ -110,7 +110,8 @@ class TrainWithEncoderTest {
               0.9,
               seconds,
               1000,
-              CommandTestCluster.NOW);
+              CommandTestCluster.NOW,
+              null);
       events.append("event: metric\ndata: ").append(Json.text(point)).append("\n\n");
     }
     cluster.on(
@@ -202,12 +203,18 @@ class TrainWithEncoderTest {
     ObjectNode failed =
         chosen(ExampleRuns.failed("r-1"))
             .put("datasetId", "d1")
-            .putPOJO("error", new RunError("WEIGHTS_UNAVAILABLE", "It broke off."));
+            .putPOJO("error", RunError.of("WEIGHTS_UNAVAILABLE", "It broke off."));
     runGoes(failed, failed);
     Hyperparameters next = sameChoice ? HEAD : Hyperparameters.defaultsOf(ModelType.MLP);
     cluster.on(
         "/api/v1/datasets/mnist/defaults",
-        new DatasetDefaultsView("d1", List.of(), new Recommendation(ModelType.MLP, next, CHOICE)));
+        new DatasetDefaultsView(
+            "d1",
+            List.of(),
+            new Recommendation(ModelType.MLP, next, CHOICE, null),
+            null,
+            null,
+            null));
     cluster.on("/api/v1/runs/r-2", ExampleRuns.succeeded("r-2"));
   }
 }

@@ -63,7 +63,7 @@ class TransferCommandsTest {
   @Test
   void exportsToANewFileOnly() throws IOException {
     exports(zip(ExportIndex.NAME));
-    cluster.on("/api/v1/models", new ModelList(List.of()));
+    cluster.on("/api/v1/models", ModelList.of(List.of()));
     Path file = folder.resolve("out.zip");
     String[] words = {
       "export",
@@ -89,7 +89,7 @@ class TransferCommandsTest {
   @Test
   void exportsTheNewestModel() throws IOException {
     exports(zip(ExportIndex.NAME));
-    cluster.on("/api/v1/models", new ModelList(List.of(model("9f86d081"), model("60303ae2"))));
+    cluster.on("/api/v1/models", ModelList.of(List.of(model("9f86d081"), model("60303ae2"))));
 
     assertThat(cluster.run("export", "--model", "last", "-o", folder.resolve("out.zip").toString()))
         .as(cluster.err())
@@ -112,7 +112,11 @@ class TransferCommandsTest {
         225_034,
         5,
         CommandTestCluster.NOW,
-        List.of());
+        List.of(),
+        null,
+        null,
+        null,
+        null);
   }
 
   @Test

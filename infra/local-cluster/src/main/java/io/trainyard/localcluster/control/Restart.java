@@ -40,7 +40,7 @@ public record Restart(
     RequestedPorts requested = new RequestedPorts(ports, true);
     SupervisorOptions options =
         kind.isJoined() || HomeMode.of(home).hasData(kind)
-            ? new SupervisorOptions(home, before, requested).withExtraWorkers(before.equals(kind))
+            ? new SupervisorOptions(home, before, requested, null, before.equals(kind), false)
             : SupervisorOptions.ofHome(home, requested);
     return options.withThreads(threads == null ? null : new ThreadLimit(threads));
   }

@@ -32,10 +32,6 @@ public record SupervisorOptions(
   private static final String ANY = "any";
   private static final int COUNT = 9;
 
-  public SupervisorOptions(TrainyardHome home, Topology topology, RequestedPorts ports) {
-    this(home, topology, ports, null, false, false);
-  }
-
   /**
    * Returns the options for this home. A computer that has joined the cluster of another one always
    * starts workers for that cluster.

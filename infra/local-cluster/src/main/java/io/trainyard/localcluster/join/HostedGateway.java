@@ -33,7 +33,7 @@ public record HostedGateway(GatewayClient client, int port, String fingerprint, 
    */
   public Invitation invite(InvitationLimits limits) throws IOException {
     return new Invitation(
-        address(), new JoinToken(client.invite(proof, null, limits), fingerprint));
+        address(), new JoinToken(client.invite(proof, null, limits), fingerprint), null);
   }
 
   /** Adds or changes a person, and invites them. */

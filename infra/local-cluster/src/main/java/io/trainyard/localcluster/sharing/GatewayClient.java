@@ -124,7 +124,7 @@ public final class GatewayClient {
 
   /** Keeps a link alive. Returns the address of this computer from which it has got through. */
   InetAddress ping(String secret, String link) throws IOException {
-    byte[] request = MessageLine.of(new GatewayRequest(Action.PING, secret, null, link));
+    byte[] request = MessageLine.of(GatewayRequest.of(Action.PING, secret, null, link));
     return exchange(
         socket -> {
           var unused = send(socket, request);
@@ -137,7 +137,7 @@ public final class GatewayClient {
   }
 
   Socket connect(String secret, String service, String link) throws IOException {
-    byte[] request = MessageLine.of(new GatewayRequest(Action.CONNECT, secret, service, link));
+    byte[] request = MessageLine.of(GatewayRequest.of(Action.CONNECT, secret, service, link));
     Socket socket = open();
     try {
       var unused = send(socket, request);
@@ -151,7 +151,7 @@ public final class GatewayClient {
 
   private GatewayAnswer send(Action action, String secret, @Nullable String name)
       throws IOException {
-    return send(new GatewayRequest(action, secret, name, null));
+    return send(GatewayRequest.of(action, secret, name, null));
   }
 
   private GatewayAnswer send(GatewayRequest message) throws IOException {

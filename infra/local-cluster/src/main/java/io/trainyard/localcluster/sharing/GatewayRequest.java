@@ -57,8 +57,10 @@ record GatewayRequest(
     Objects.requireNonNull(version, "version");
   }
 
-  GatewayRequest(Action action, String secret, @Nullable String name, @Nullable String link) {
-    this(action, secret, RELEASED_VERSION, name, ProgramProtocol.OWN, link, null, true, null);
+  static GatewayRequest of(
+      Action action, String secret, @Nullable String name, @Nullable String link) {
+    return new GatewayRequest(
+        action, secret, RELEASED_VERSION, name, ProgramProtocol.OWN, link, null, true, null);
   }
 
   static GatewayRequest invite(String secret, @Nullable Invitee invitee, InvitationLimits limits) {

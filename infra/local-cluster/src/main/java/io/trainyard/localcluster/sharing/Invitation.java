@@ -17,10 +17,6 @@ public record Invitation(GatewayAddress gateway, JoinToken token, @Nullable Stri
   private static final Pattern TEXT =
       Pattern.compile("(?s)(?:.{0,200}?trainyard\\s+join\\s+)?(\\S+)\\s+([\\w\\s-]+)[`\"'”]?");
 
-  public Invitation(GatewayAddress gateway, JoinToken token) {
-    this(gateway, token, null);
-  }
-
   /** Accepts the words before it and the line breaks that a chat or a mail can add. */
   public static Invitation parse(String text) {
     Matcher parts = TEXT.matcher(text.replace('\u00A0', ' ').strip());
@@ -29,7 +25,7 @@ public record Invitation(GatewayAddress gateway, JoinToken token, @Nullable Stri
           JoinException.Obstacle.INCOMPLETE, "The invitation is not complete; copy all of it.");
     }
     JoinToken token = JoinToken.parse(parts.group(2));
-    return new Invitation(GatewayAddress.parse(parts.group(1)), token);
+    return new Invitation(GatewayAddress.parse(parts.group(1)), token, null);
   }
 
   /** Returns a first request with curl; empty for lending. The pin still counts with {@code -k}. */

@@ -69,6 +69,6 @@ class AwakePolicyTest {
   private static ComputerView view(String name, @Nullable String run) {
     String state = run == null ? "IDLE" : "HELPING";
     return new ComputerView(
-        name, name.equals("desk"), state, run, null, 2, 2, 1, null, null, List.of(), 0, 0);
+        name, name.equals("desk"), state, run, null, 2, 2, 1, null, null, List.of(), 0, 0, null);
   }
 }

@@ -42,7 +42,7 @@ class LocalClusterStatusTest {
             null);
 
     assertThat(
-            status.faultOf(broker, new Health.Dependency("kafka", Health.State.DOWN, null, "late")))
+            status.faultOf(broker, Health.Dependency.of("kafka", Health.State.DOWN, null, "late")))
         .contains(shown);
   }
 

@@ -24,7 +24,8 @@ class NodeReadinessCheckTest {
   @SuppressWarnings("NullAway.Init") // Set before each test.
   void start() throws IOException {
     node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    Health health = new Health(Health.State.DOWN, "master-1", "master", "1", 1, List.of(), "ours");
+    Health health =
+        new Health(Health.State.DOWN, "master-1", "master", "1", 1, List.of(), "ours", null);
     byte[] body = Json.bytes(health);
     node.createContext(
         "/health",

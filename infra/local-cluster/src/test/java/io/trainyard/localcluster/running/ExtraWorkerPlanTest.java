@@ -110,7 +110,7 @@ class ExtraWorkerPlanTest {
   }
 
   private static WorkerView worker(String id, int freeSlots, @Nullable String helped) {
-    return new WorkerView("UP", id, "", "cpu", 1, freeSlots, List.of(), null, null, helped);
+    return new WorkerView("UP", id, "", "cpu", 1, freeSlots, List.of(), null, null, helped, null);
   }
 
   /** Of 100 trials; it has been active for a minute. */
@@ -137,6 +137,16 @@ class ExtraWorkerPlanTest {
         null,
         null,
         null,
-        List.of());
+        List.of(),
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        null);
   }
 }

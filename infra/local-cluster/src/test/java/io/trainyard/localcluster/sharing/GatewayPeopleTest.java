@@ -266,7 +266,7 @@ class GatewayPeopleTest extends RunningGateway {
     TrainyardHome home = TrainyardHome.open(folder.resolve("home"));
     GatewayAddress address = new GatewayAddress(List.of("127.0.0.1"), server.getLocalPort());
     Invitation invitation =
-        new Invitation(address, new JoinToken(invite("alice", false), fingerprint));
+        new Invitation(address, new JoinToken(invite("alice", false), fingerprint), null);
     Guest guest = new Guest(home);
 
     assertThat(guest.join(Invitation.parse(invitation.text()), "laptop")).isEqualTo("alice");

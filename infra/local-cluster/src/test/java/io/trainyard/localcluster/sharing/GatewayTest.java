@@ -69,7 +69,7 @@ class GatewayTest extends RunningGateway {
   @Test
   void sendsTheVersionThatReleasedGatewaysDemand() {
     GatewayRequest request =
-        new GatewayRequest(GatewayRequest.Action.JOIN, "secret", "laptop", null);
+        GatewayRequest.of(GatewayRequest.Action.JOIN, "secret", "laptop", null);
 
     assertThat(Json.text(request)).contains("\"version\":\"0.1.0-SNAPSHOT\"");
   }

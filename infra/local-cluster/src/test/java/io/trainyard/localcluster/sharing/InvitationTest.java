@@ -13,7 +13,8 @@ class InvitationTest {
   private static final Invitation ONE =
       new Invitation(
           new GatewayAddress(List.of("192.168.1.20"), 7443),
-          new JoinToken("a-_".repeat(7) + "b", "Z9".repeat(11)));
+          new JoinToken("a-_".repeat(7) + "b", "Z9".repeat(11)),
+          null);
 
   @Test
   void survivesWhatChatsAndMailsAdd() {
@@ -39,7 +40,7 @@ class InvitationTest {
       boolean lends = random.nextBoolean();
       String secret = lends ? base64(random, 16) : Person.TOKEN_PREFIX + base64(random, 32);
       Invitation invitation =
-          new Invitation(ONE.gateway(), new JoinToken(secret, base64(random, 16)));
+          new Invitation(ONE.gateway(), new JoinToken(secret, base64(random, 16)), null);
       String text = invitation.text();
 
       assertThat(Invitation.parse(text)).isEqualTo(invitation);

@@ -37,7 +37,7 @@ record PeerProgram(String python, Path script, Path log) {
     String python = environment.getOrDefault(PYTHON_VARIABLE, "");
     if (python.isBlank()) {
       Path requirements = script.resolveSibling("requirements.txt");
-      python = new PythonEnvironment(cache.resolve("pytorch"), requirements).python(notices);
+      python = PythonEnvironment.of(cache.resolve("pytorch"), requirements).python(notices);
     }
     return new PeerProgram(python, script, cache.resolve("pytorch.log"));
   }

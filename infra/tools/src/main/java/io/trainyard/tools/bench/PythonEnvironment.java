@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 record PythonEnvironment(Path folder, Path requirements, String basePython) {
   private static final boolean WINDOWS = File.separatorChar == '\\';
 
-  PythonEnvironment(Path folder, Path requirements) {
-    this(folder, requirements, WINDOWS ? "python" : "python3");
+  static PythonEnvironment of(Path folder, Path requirements) {
+    return new PythonEnvironment(folder, requirements, WINDOWS ? "python" : "python3");
   }
 
   /** Returns the environment's Python. Creates the environment unless it is complete. */

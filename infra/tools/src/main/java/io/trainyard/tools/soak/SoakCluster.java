@@ -74,7 +74,8 @@ final class SoakCluster implements AutoCloseable {
       LocalClusterStatus ready =
           new LocalClusterStartup(cluster.console)
               .awaitReady(
-                  new SupervisorOptions(cluster.home, TOPOLOGY, RequestedPorts.anyFree()),
+                  new SupervisorOptions(
+                      cluster.home, TOPOLOGY, RequestedPorts.anyFree(), null, false, false),
                   retention(cluster.dataFolder()));
       assert ready.failure() == null;
       return cluster;

@@ -92,7 +92,17 @@ final class ManyRunsConnection implements ClusterConnection {
         /* result= */ null,
         /* error= */ null,
         /* attempts= */ List.of(),
-        /* origin= */ null);
+        /* origin= */ null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   @Override

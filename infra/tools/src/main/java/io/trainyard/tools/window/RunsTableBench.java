@@ -83,9 +83,29 @@ record RunsTableBench(int seconds) {
     for (int i = 1; i <= POINTS; i++) {
       Instant at = Instant.EPOCH.plusSeconds(i);
       double loss = curves.value(curve, i);
-      points.add(new Metric.Iteration(runId, 1, i, "worker-1", 1, 1, i, POINTS, loss, 1_000, at));
+      points.add(
+          new Metric.Iteration(
+              runId,
+              1,
+              i,
+              "worker-1",
+              1,
+              1,
+              i,
+              POINTS,
+              loss,
+              1_000,
+              at,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null));
     }
-    return new MetricHistory(runId, 0, points);
+    return new MetricHistory(runId, 0, points, null);
   }
 
   /** A temporary file for the settings of the page. */

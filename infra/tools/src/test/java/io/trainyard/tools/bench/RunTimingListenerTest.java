@@ -111,6 +111,7 @@ class RunTimingListenerTest {
             accuracy,
             1,
             imagesPerSecond,
-            at));
+            at,
+            null));
   }
 }

@@ -21,7 +21,7 @@ class ClusterStreamListenerTest {
 
   private static Metric point(int attempt, long sequence) {
     return new Metric.Epoch(
-        "r", attempt, sequence, "worker-1", 1, 1, 430, 0.1, null, null, 1, 100, NOW);
+        "r", attempt, sequence, "worker-1", 1, 1, 430, 0.1, null, null, 1, 100, NOW, null);
   }
 
   private static StreamEvent line(long sequence, Instant at) {
@@ -84,7 +84,7 @@ class ClusterStreamListenerTest {
             "{\"topic\":\"trainyard.metrics\",\"partition\":3,\"from\":7,\"to\":8}"));
     streamListener.on(new StreamEvent.Point(point(1, 3)));
     MetricHistory history =
-        new MetricHistory("r", 3, List.of(point(1, 1), point(1, 2), point(1, 3)));
+        new MetricHistory("r", 3, List.of(point(1, 1), point(1, 2), point(1, 3)), null);
 
     assertThat(streamListener.missedPoints(List.of(history)))
         .isEqualTo(new ReceivedMetricPoints.MissedPoints(1, 0));

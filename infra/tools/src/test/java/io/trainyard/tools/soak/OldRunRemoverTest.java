@@ -53,7 +53,7 @@ class OldRunRemoverTest {
         .containsEntry(
             "old",
             new OldRunRemover.CheckedRun(
-                ExampleRuns.succeeded("old"), new MetricHistory("old", 0, List.of())));
+                ExampleRuns.succeeded("old"), new MetricHistory("old", 0, List.of(), null)));
     assertThat(requestLog.unexpected()).isEmpty();
   }
 
@@ -133,7 +133,7 @@ class OldRunRemoverTest {
 
     @Override
     public MetricHistory metrics(String runId) {
-      return new MetricHistory(find(runId).runId(), 0, List.of());
+      return new MetricHistory(find(runId).runId(), 0, List.of(), null);
     }
 
     @Override

@@ -32,7 +32,15 @@ class ReceivedMetricPointsTest {
         430,
         0.5,
         900,
-        START.plusSeconds(sequence));
+        START.plusSeconds(sequence),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static Metric point(long sequence) {
@@ -51,7 +59,8 @@ class ReceivedMetricPointsTest {
     return new MetricHistory(
         run,
         PARTITION,
-        LongStream.rangeClosed(1, last).mapToObj(sequence -> point(run, 1, sequence)).toList());
+        LongStream.rangeClosed(1, last).mapToObj(sequence -> point(run, 1, sequence)).toList(),
+        null);
   }
 
   private static String gap(String topic, int partition, long from, long to) {

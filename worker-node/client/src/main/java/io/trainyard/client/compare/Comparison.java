@@ -45,16 +45,6 @@ public record Comparison(
     latest = latest == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(latest));
   }
 
-  /** A comparison without scripts. */
-  public Comparison(List<Outcome> outcomes, List<Setting> differing, List<Ranking> rankings) {
-    this(outcomes, differing, rankings, Map.of());
-  }
-
-  /** A comparison without rankings. */
-  public Comparison(List<Outcome> outcomes, List<Setting> differing) {
-    this(outcomes, differing, List.of());
-  }
-
   /** Returns whether a ranking uses the test items, because the estimates are of other items. */
   public boolean replacesEstimates(Ranking ranking) {
     return outcomes.stream()

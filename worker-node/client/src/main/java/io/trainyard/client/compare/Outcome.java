@@ -52,96 +52,6 @@ public record Outcome(
     @Nullable Estimate estimate,
     @Nullable Boolean predictsBoxes) {
 
-  /** The results of a run without boxes. */
-  public Outcome(
-      String runId,
-      @Nullable String name,
-      RunState state,
-      @Nullable Curve trainLoss,
-      @Nullable Curve validationLoss,
-      @Nullable Curve validationAccuracy,
-      @Nullable Double testAccuracy,
-      @Nullable Double testLoss,
-      @Nullable Double imagesPerSecond,
-      @Nullable Double seconds,
-      @Nullable Integer stoppedAfter,
-      @Nullable Curve validationError,
-      @Nullable Double testError,
-      @Nullable Estimate estimate) {
-    this(
-        runId,
-        name,
-        state,
-        trainLoss,
-        validationLoss,
-        validationAccuracy,
-        testAccuracy,
-        testLoss,
-        imagesPerSecond,
-        seconds,
-        stoppedAfter,
-        validationError,
-        testError,
-        estimate,
-        null);
-  }
-
-  /** The results of a run with classes. */
-  public Outcome(
-      String runId,
-      @Nullable String name,
-      RunState state,
-      @Nullable Curve trainLoss,
-      @Nullable Curve validationLoss,
-      @Nullable Curve validationAccuracy,
-      @Nullable Double testAccuracy,
-      @Nullable Double testLoss,
-      @Nullable Double imagesPerSecond,
-      @Nullable Double seconds,
-      @Nullable Integer stoppedAfter) {
-    this(
-        runId,
-        name,
-        state,
-        trainLoss,
-        validationLoss,
-        validationAccuracy,
-        testAccuracy,
-        testLoss,
-        imagesPerSecond,
-        seconds,
-        stoppedAfter,
-        null,
-        null,
-        null);
-  }
-
-  /** The results of a run that has not stopped early. */
-  public Outcome(
-      String runId,
-      @Nullable String name,
-      RunState state,
-      @Nullable Curve trainLoss,
-      @Nullable Curve validationLoss,
-      @Nullable Curve validationAccuracy,
-      @Nullable Double testAccuracy,
-      @Nullable Double testLoss,
-      @Nullable Double imagesPerSecond,
-      @Nullable Double seconds) {
-    this(
-        runId,
-        name,
-        state,
-        trainLoss,
-        validationLoss,
-        validationAccuracy,
-        testAccuracy,
-        testLoss,
-        imagesPerSecond,
-        seconds,
-        null);
-  }
-
   /**
    * Summarises a run.
    *
@@ -196,7 +106,12 @@ public record Outcome(
             null,
             null,
             null,
-            seconds(run));
+            seconds(run),
+            null,
+            null,
+            null,
+            null,
+            null);
     return NewerJson.withWordOf(run, "state", outcome);
   }
 

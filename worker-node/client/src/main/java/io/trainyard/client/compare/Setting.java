@@ -39,11 +39,6 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     values = List.copyOf(values);
   }
 
-  /** A setting that is no additional hyperparameter. */
-  public Setting(Key key, List<String> values) {
-    this(key, null, values);
-  }
-
   /** The English name, as shown on the command line. */
   public String word() {
     return Optional.ofNullable(hyperparameter)
@@ -99,9 +94,10 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
             key ->
                 switch (key) {
                   case HYPERPARAMETER -> Stream.concat(additional(runs), ofScripts(runs));
-                  case MODEL -> Stream.of(new Setting(key, runs.stream().map(models).toList()));
-                  case DATASET -> Stream.of(new Setting(key, datasets(runs)));
-                  default -> Stream.of(new Setting(key, runs.stream().map(key::of).toList()));
+                  case MODEL ->
+                      Stream.of(new Setting(key, null, runs.stream().map(models).toList()));
+                  case DATASET -> Stream.of(new Setting(key, null, datasets(runs)));
+                  default -> Stream.of(new Setting(key, null, runs.stream().map(key::of).toList()));
                 })
         .filter(setting -> Set.copyOf(setting.values()).size() > 1)
         .toList();

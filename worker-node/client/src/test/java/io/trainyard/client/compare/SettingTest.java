@@ -31,7 +31,8 @@ class SettingTest {
   void datasetsOfTheSameNameDiffer() throws Exception {
     assertThat(Setting.differing(List.of(run("f5b50ee7"), run("0a1b2c3d")), Setting.Key.MODEL::of))
         .containsExactly(
-            new Setting(Setting.Key.DATASET, List.of("mnist (f5b50ee7)", "mnist (0a1b2c3d)")));
+            new Setting(
+                Setting.Key.DATASET, null, List.of("mnist (f5b50ee7)", "mnist (0a1b2c3d)")));
   }
 
   private static RunView run(@Nullable String datasetId) throws Exception {

@@ -82,7 +82,9 @@ class ReceivedRunEventsTest {
   }
 
   private static Metric metric(int attempt, long sequence) {
-    return new Metric.Iteration("r", attempt, sequence, "w", 1, 1, sequence, 99, 1, 1, NOW);
+    return new Metric.Iteration(
+        "r", attempt, sequence, "w", 1, 1, sequence, 99, 1, 1, NOW, null, null, null, null, null,
+        null, null, null);
   }
 
   private static LogLine line(String node, @Nullable Integer attempt, long sequence, Instant at) {

@@ -205,7 +205,7 @@ class EventStreamTest {
   }
 
   private EventStream open() {
-    ClientConfig config = new ClientConfig(List.of(node.address()), "secret", LIMIT, LIMIT);
+    ClientConfig config = new ClientConfig(List.of(node.address()), "secret", LIMIT, LIMIT, null);
     Calls calls = new Calls(HttpClient.newHttpClient(), config);
     return EventStream.open(calls, "r", received::add, QUICK, stallTimer);
   }

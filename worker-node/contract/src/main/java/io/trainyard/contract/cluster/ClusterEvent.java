@@ -23,11 +23,6 @@ public record ClusterEvent(
     @Nullable Instant until,
     String sentence,
     @Nullable String person) {
-  /** An event of a service or a computer. */
-  public ClusterEvent(
-      String code, String subject, Instant since, @Nullable Instant until, String sentence) {
-    this(code, subject, since, until, sentence, null);
-  }
 
   /** The events of this version. */
   public enum Code {

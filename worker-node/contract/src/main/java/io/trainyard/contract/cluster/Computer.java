@@ -49,33 +49,6 @@ public record Computer(
   public record Work(
       double seconds, double computing, double exchanging, @Nullable Double linkMegabits) {}
 
-  /** A computer that offers nothing to scripts. */
-  public Computer(
-      String name,
-      int cores,
-      long memoryBytes,
-      @Nullable Double roundTripMillis,
-      @Nullable Integer threads,
-      @Nullable Load load,
-      @Nullable Work work) {
-    this(name, cores, memoryBytes, roundTripMillis, threads, load, work, null);
-  }
-
-  /** A computer without its load. */
-  public Computer(
-      String name,
-      int cores,
-      long memoryBytes,
-      @Nullable Double roundTripMillis,
-      @Nullable Integer threads) {
-    this(name, cores, memoryBytes, roundTripMillis, threads, null, null);
-  }
-
-  /** A computer whose worker does not name its threads. */
-  public Computer(String name, int cores, long memoryBytes, @Nullable Double roundTripMillis) {
-    this(name, cores, memoryBytes, roundTripMillis, null);
-  }
-
   /** The same computer with what it has for scripts. */
   public Computer with(ScriptOffer offer) {
     ScriptOffer stated = offer.equals(ScriptOffer.NONE) ? null : offer;

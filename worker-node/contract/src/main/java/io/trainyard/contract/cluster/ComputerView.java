@@ -38,36 +38,4 @@ public record ComputerView(
   public ComputerView {
     workers = List.copyOf(workers);
   }
-
-  /** A computer that offers nothing to scripts. */
-  public ComputerView(
-      String name,
-      boolean hasMaster,
-      String state,
-      @Nullable String runId,
-      @Nullable String idleReason,
-      int cores,
-      @Nullable Integer threads,
-      long memoryBytes,
-      @Nullable Double roundTripMillis,
-      @Nullable Double linkMegabits,
-      List<String> workers,
-      int helpedRuns,
-      double savedSeconds) {
-    this(
-        name,
-        hasMaster,
-        state,
-        runId,
-        idleReason,
-        cores,
-        threads,
-        memoryBytes,
-        roundTripMillis,
-        linkMegabits,
-        workers,
-        helpedRuns,
-        savedSeconds,
-        null);
-  }
 }

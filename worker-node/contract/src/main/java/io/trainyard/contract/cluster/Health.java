@@ -30,29 +30,6 @@ public record Health(
     dependencies = List.copyOf(dependencies);
   }
 
-  /** The health of a node of a cluster. */
-  public Health(
-      State status,
-      String node,
-      String role,
-      String version,
-      int copies,
-      List<Dependency> dependencies,
-      @Nullable String cluster) {
-    this(status, node, role, version, copies, dependencies, cluster, null);
-  }
-
-  /** The health of a node without a configured cluster. */
-  public Health(
-      State status,
-      String node,
-      String role,
-      String version,
-      int copies,
-      List<Dependency> dependencies) {
-    this(status, node, role, version, copies, dependencies, null);
-  }
-
   /** Health states, from good to bad. */
   public enum State {
     UP,
@@ -79,9 +56,9 @@ public record Health(
     }
 
     /** A service whose problem only a sentence explains. */
-    public Dependency(
+    public static Dependency of(
         String name, State status, @Nullable Double latencyMillis, @Nullable String why) {
-      this(name, status, latencyMillis, why, null);
+      return new Dependency(name, status, latencyMillis, why, null);
     }
   }
 }

@@ -29,18 +29,6 @@ public record KafkaStatus(
     codedReasons = codedReasons == null ? null : List.copyOf(codedReasons);
   }
 
-  /** A status without coded reasons. */
-  public KafkaStatus(
-      Health.State status,
-      List<Broker> brokers,
-      @Nullable Integer controller,
-      List<Topic> topics,
-      int underReplicatedPartitions,
-      @Nullable GroupLag lag,
-      @Nullable String why) {
-    this(status, brokers, controller, topics, underReplicatedPartitions, lag, why, null);
-  }
-
   public record Broker(int id, String address) {}
 
   public record Topic(String name, int partitions, int replicationFactor, int underReplicated) {}

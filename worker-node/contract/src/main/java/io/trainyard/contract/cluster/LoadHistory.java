@@ -19,10 +19,6 @@ public record LoadHistory(List<Sample> samples, @Nullable Period period) {
     samples = List.copyOf(samples);
   }
 
-  public LoadHistory(List<Sample> samples) {
-    this(samples, null);
-  }
-
   /** The time that was asked for, by the master's clock, with the cluster's events in it. */
   public record Period(Instant from, Instant to, List<Gap> gaps, List<ClusterEvent> events) {}
 
@@ -47,16 +43,5 @@ public record LoadHistory(List<Sample> samples, @Nullable Period period) {
       @Nullable Long diskBytes,
       @Nullable Double throughput,
       @Nullable Double latencyMillis,
-      @Nullable Double bytesPerSecond) {
-
-    public Sample(
-        Instant at,
-        @Nullable Double processor,
-        @Nullable Long memoryBytes,
-        @Nullable Long diskBytes,
-        @Nullable Double throughput,
-        @Nullable Double latencyMillis) {
-      this(at, processor, memoryBytes, diskBytes, throughput, latencyMillis, null);
-    }
-  }
+      @Nullable Double bytesPerSecond) {}
 }

@@ -15,13 +15,4 @@ public record StorageReport(
     long checkpointBytes,
     long encoderBytes,
     long unusedEncoderBytes,
-    @Nullable Long deletedBytes) {
-  public StorageReport(
-      long datasetBytes,
-      long modelBytes,
-      long checkpointBytes,
-      long encoderBytes,
-      long unusedEncoderBytes) {
-    this(datasetBytes, modelBytes, checkpointBytes, encoderBytes, unusedEncoderBytes, null);
-  }
-}
+    @Nullable Long deletedBytes) {}

@@ -34,46 +34,6 @@ public record WorkerView(
     partitions = List.copyOf(partitions);
   }
 
-  /** A worker that does not name its computer. */
-  public WorkerView(
-      String status,
-      String workerId,
-      String address,
-      String device,
-      int slots,
-      int freeSlots,
-      List<Integer> partitions,
-      @Nullable Instant lastSeen,
-      @Nullable RunProgress run,
-      @Nullable String helpedRunId) {
-    this(
-        status,
-        workerId,
-        address,
-        device,
-        slots,
-        freeSlots,
-        partitions,
-        lastSeen,
-        run,
-        helpedRunId,
-        null);
-  }
-
-  /** A worker that helps with no other run. */
-  public WorkerView(
-      String status,
-      String workerId,
-      String address,
-      String device,
-      int slots,
-      int freeSlots,
-      List<Integer> partitions,
-      @Nullable Instant lastSeen,
-      @Nullable RunProgress run) {
-    this(status, workerId, address, device, slots, freeSlots, partitions, lastSeen, run, null);
-  }
-
   /** Returns false if its heartbeats have stopped. */
   @JsonIgnore
   public boolean isUp() {

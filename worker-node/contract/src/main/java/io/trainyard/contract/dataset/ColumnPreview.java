@@ -37,20 +37,6 @@ public record ColumnPreview(
     values = List.copyOf(values);
   }
 
-  /** Creates the preview of a column that is no text. */
-  public ColumnPreview(
-      String name,
-      ColumnUse use,
-      @Nullable String reason,
-      long gaps,
-      int distinct,
-      List<String> values,
-      @Nullable String lowest,
-      @Nullable String highest,
-      String example) {
-    this(name, use, reason, gaps, distinct, values, lowest, highest, example, null);
-  }
-
   /** Returns whether the column is an input of the model. */
   public boolean learned() {
     return use != ColumnUse.LEFT_OUT && use != ColumnUse.CLASS;

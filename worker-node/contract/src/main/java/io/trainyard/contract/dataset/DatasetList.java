@@ -15,9 +15,6 @@ public record DatasetList(
     List<DatasetView> datasets,
     List<Storing> storing,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> earlierVersions) {
-  public DatasetList(List<DatasetView> datasets, @Nullable List<Storing> storing) {
-    this(datasets, storing, null);
-  }
 
   public DatasetList(
       List<DatasetView> datasets,

@@ -62,153 +62,6 @@ public record DatasetManifest(
     features = features == null ? null : List.copyOf(features);
   }
 
-  /** Creates the manifest of a dataset of the host. */
-  public DatasetManifest(
-      String kind,
-      List<Integer> itemShape,
-      int classes,
-      List<String> labels,
-      boolean synthetic,
-      @Nullable NumberFormat numbers,
-      @Nullable List<Feature> features,
-      DatasetSplit training,
-      DatasetSplit validated,
-      DatasetSplit test,
-      @Nullable Preparation prepared,
-      @Nullable StoredGroups groups,
-      @Nullable StoredOrigins origins,
-      @Nullable Integer floats,
-      @Nullable Boolean testDrawn,
-      @Nullable StoredVersion version) {
-    this(
-        kind, itemShape, classes, labels, synthetic, numbers, features, training, validated, test,
-        prepared, groups, origins, floats, testDrawn, version, null);
-  }
-
-  /** Creates the manifest of a first version. */
-  public DatasetManifest(
-      String kind,
-      List<Integer> itemShape,
-      int classes,
-      List<String> labels,
-      boolean synthetic,
-      @Nullable NumberFormat numbers,
-      @Nullable List<Feature> features,
-      DatasetSplit training,
-      DatasetSplit validation,
-      DatasetSplit test,
-      @Nullable Preparation preparation,
-      @Nullable StoredGroups groups,
-      @Nullable StoredOrigins origins,
-      @Nullable Integer labelFloats,
-      @Nullable Boolean testDrawn) {
-    this(
-        kind,
-        itemShape,
-        classes,
-        labels,
-        synthetic,
-        numbers,
-        features,
-        training,
-        validation,
-        test,
-        preparation,
-        groups,
-        origins,
-        labelFloats,
-        testDrawn,
-        null);
-  }
-
-  /** Creates a manifest whose labels have two bytes. */
-  public DatasetManifest(
-      String kind,
-      List<Integer> itemShape,
-      int classes,
-      List<String> labels,
-      boolean synthetic,
-      @Nullable NumberFormat numbers,
-      @Nullable List<Feature> features,
-      DatasetSplit training,
-      DatasetSplit validation,
-      DatasetSplit test,
-      @Nullable Preparation preparation,
-      @Nullable StoredGroups groups,
-      @Nullable StoredOrigins origins) {
-    this(
-        kind,
-        itemShape,
-        classes,
-        labels,
-        synthetic,
-        numbers,
-        features,
-        training,
-        validation,
-        test,
-        preparation,
-        groups,
-        origins,
-        null,
-        null);
-  }
-
-  /** Creates a manifest without groups and origins. */
-  public DatasetManifest(
-      String kind,
-      List<Integer> itemShape,
-      int classes,
-      List<String> labels,
-      boolean synthetic,
-      @Nullable NumberFormat numbers,
-      @Nullable List<Feature> features,
-      DatasetSplit training,
-      DatasetSplit validation,
-      DatasetSplit test,
-      @Nullable Preparation preparation) {
-    this(
-        kind,
-        itemShape,
-        classes,
-        labels,
-        synthetic,
-        numbers,
-        features,
-        training,
-        validation,
-        test,
-        preparation,
-        null,
-        null);
-  }
-
-  /** Creates a manifest without a preparation. */
-  public DatasetManifest(
-      String kind,
-      List<Integer> itemShape,
-      int classes,
-      List<String> labels,
-      boolean synthetic,
-      @Nullable NumberFormat numbers,
-      @Nullable List<Feature> features,
-      DatasetSplit training,
-      DatasetSplit validation,
-      DatasetSplit test) {
-    this(
-        kind,
-        itemShape,
-        classes,
-        labels,
-        synthetic,
-        numbers,
-        features,
-        training,
-        validation,
-        test,
-        null);
-  }
-
   /** Creates the manifest of a picture dataset, which stores each number as one byte. */
   public static DatasetManifest ofPictures(
       List<Integer> itemShape,
@@ -227,7 +80,14 @@ public record DatasetManifest(
         null,
         training,
         validation,
-        test);
+        test,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   public DatasetManifest by(@Nullable String person) {

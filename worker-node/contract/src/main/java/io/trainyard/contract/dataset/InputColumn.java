@@ -62,33 +62,8 @@ public sealed interface InputColumn {
       derived = List.copyOf(derived);
     }
 
-    /** Creates a column that reads dashes by the usual rule. */
-    public NumberInput(
-        String name,
-        NumericColumnFormat syntax,
-        double fill,
-        double mean,
-        double deviation,
-        List<String> gaps,
-        String example,
-        List<DerivedInput> derived) {
-      this(name, syntax, fill, mean, deviation, gaps, example, derived, null);
-    }
-
     public NumberInput withZeros(@Nullable ZeroCells cells) {
       return new NumberInput(name, syntax, fill, mean, deviation, gaps, example, derived, cells);
-    }
-
-    /** Creates a column that gives only its own number. */
-    public NumberInput(
-        String name,
-        NumericColumnFormat syntax,
-        double fill,
-        double mean,
-        double deviation,
-        List<String> gaps,
-        String example) {
-      this(name, syntax, fill, mean, deviation, gaps, example, List.of());
     }
 
     @Override
@@ -134,12 +109,6 @@ public sealed interface InputColumn {
       gaps = List.copyOf(gaps);
       values = List.copyOf(values);
       parts = List.copyOf(parts);
-    }
-
-    /** Creates a column that gives only the numbers of its values. */
-    public CategoryInput(
-        String name, List<String> values, String fill, List<String> gaps, String example) {
-      this(name, values, fill, gaps, example, List.of(), null);
     }
 
     @Override

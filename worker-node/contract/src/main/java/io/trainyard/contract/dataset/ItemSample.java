@@ -47,61 +47,13 @@ public record ItemSample(
     texts = texts == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(texts));
   }
 
-  /** Creates an item without boxes. */
-  public ItemSample(
-      String label,
-      @Nullable String png,
-      @Nullable List<String> values,
-      @Nullable Map<String, String> texts,
-      @Nullable String file,
-      @Nullable Long line,
-      @Nullable Map<String, String> cells,
-      @Nullable RecordingSample recording,
-      @Nullable String wav) {
-    this(label, png, values, texts, file, line, cells, recording, wav, null);
-  }
-
-  /** Creates an item that is no clip. */
-  public ItemSample(
-      String label,
-      @Nullable String png,
-      @Nullable List<String> values,
-      @Nullable Map<String, String> texts,
-      @Nullable String file,
-      @Nullable Long line,
-      @Nullable Map<String, String> cells,
-      @Nullable RecordingSample recording) {
-    this(label, png, values, texts, file, line, cells, recording, null);
-  }
-
-  /** Creates an item that is no recording. */
-  public ItemSample(
-      String label,
-      @Nullable String png,
-      @Nullable List<String> values,
-      @Nullable Map<String, String> texts,
-      @Nullable String file,
-      @Nullable Long line,
-      @Nullable Map<String, String> cells) {
-    this(label, png, values, texts, file, line, cells, null);
-  }
-
-  /** Creates an item without its origin. */
-  public ItemSample(
-      String label,
-      @Nullable String png,
-      @Nullable List<String> values,
-      @Nullable Map<String, String> texts) {
-    this(label, png, values, texts, null, null, null);
-  }
-
-  /** Creates an item without texts. */
-  public ItemSample(String label, @Nullable String png, @Nullable List<String> values) {
-    this(label, png, values, null);
+  /** Creates an item without texts, origin or boxes. */
+  public static ItemSample of(String label, @Nullable String png, @Nullable List<String> values) {
+    return new ItemSample(label, png, values, null, null, null, null, null, null, null);
   }
 
   public static ItemSample picture(String label, byte[] png) {
-    return new ItemSample(label, Base64.getEncoder().encodeToString(png), null);
+    return ItemSample.of(label, Base64.getEncoder().encodeToString(png), null);
   }
 
   /**
@@ -109,16 +61,16 @@ public record ItemSample(
    */
   public static ItemSample clip(String label, byte[] wav) {
     String file = Base64.getEncoder().encodeToString(wav);
-    return new ItemSample(label, null, List.of(), null, null, null, null, null, file);
+    return new ItemSample(label, null, List.of(), null, null, null, null, null, file, null);
   }
 
   /** A recording, with the range of each channel as its values. */
   public static ItemSample ofRecording(String label, List<String> ranges, RecordingSample sample) {
-    return new ItemSample(label, null, ranges, null, null, null, null, sample);
+    return new ItemSample(label, null, ranges, null, null, null, null, sample, null, null);
   }
 
   public static ItemSample row(String label, List<String> values) {
-    return new ItemSample(label, null, values);
+    return ItemSample.of(label, null, values);
   }
 
   public ItemSample withoutCells(List<String> columns) {

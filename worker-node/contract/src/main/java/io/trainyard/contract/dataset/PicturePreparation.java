@@ -34,39 +34,9 @@ public record PicturePreparation(
     }
   }
 
-  /** Creates a preparation for pictures without boxes. */
-  public PicturePreparation(
-      Fit fit,
-      @Nullable Integer white,
-      @Nullable NumberLabel numberLabel,
-      @Nullable TagLabel tagLabel,
-      @Nullable PictureColumns table,
-      @Nullable PictureStyle style) {
-    this(fit, white, numberLabel, tagLabel, table, style, null);
-  }
-
-  /** Creates a preparation for pictures that are files. */
-  public PicturePreparation(
-      Fit fit,
-      @Nullable Integer white,
-      @Nullable NumberLabel numberLabel,
-      @Nullable TagLabel tagLabel) {
-    this(fit, white, numberLabel, tagLabel, null, null);
-  }
-
-  /** Creates a preparation for pictures with classes or a number. */
-  public PicturePreparation(Fit fit, @Nullable Integer white, @Nullable NumberLabel numberLabel) {
-    this(fit, white, numberLabel, null);
-  }
-
-  /** Creates a preparation for pictures with classes. */
-  public PicturePreparation(Fit fit, @Nullable Integer white) {
-    this(fit, white, null);
-  }
-
-  /** Creates a preparation for pictures that use all their bits. */
-  public PicturePreparation(Fit fit) {
-    this(fit, null);
+  /** Creates a preparation for files of pictures with classes. */
+  public static PicturePreparation of(Fit fit) {
+    return new PicturePreparation(fit, null, null, null, null, null, null);
   }
 
   /** Returns a copy for pictures that came from these columns. */

@@ -30,6 +30,6 @@ public final class PicturePreparationFinder {
       return picture;
     }
     boolean digits = DIGIT_SHAPES.contains(itemShape) && labels.equals(DIGITS);
-    return new PicturePreparation(digits ? Fit.DRAWING : Fit.STRETCH);
+    return PicturePreparation.of(digits ? Fit.DRAWING : Fit.STRETCH);
   }
 }

@@ -22,17 +22,7 @@ public record ReadingOptions(
     @Nullable String holidays,
     @Nullable Boolean keepPartial,
     @Nullable Boolean keepFarTimes) {
-  public static final ReadingOptions NONE = new ReadingOptions(null, null, null, null, null);
-
-  /** Creates options that leave out the rows whose time is far from all others. */
-  public ReadingOptions(
-      @Nullable Every every,
-      @Nullable Combine combine,
-      @Nullable Missing missing,
-      @Nullable String holidays,
-      @Nullable Boolean keepPartial) {
-    this(every, combine, missing, holidays, keepPartial, null);
-  }
+  public static final ReadingOptions NONE = new ReadingOptions(null, null, null, null, null, null);
 
   /** The step of the series. */
   public enum Every {

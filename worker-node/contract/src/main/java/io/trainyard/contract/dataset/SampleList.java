@@ -28,7 +28,7 @@ public record SampleList(
   }
 
   /** Creates a list without positions. */
-  public SampleList(String dataset, List<String> columns, List<ItemSample> samples) {
-    this(dataset, columns, samples, List.of());
+  public static SampleList of(String dataset, List<String> columns, List<ItemSample> samples) {
+    return new SampleList(dataset, columns, samples, List.of());
   }
 }

@@ -27,46 +27,14 @@ public record SeriesOptions(
     @Nullable Boolean joinFiles,
     @Nullable Integer horizon,
     @Nullable ReadingOptions reading) {
-  public static final SeriesOptions NONE = new SeriesOptions(null, null, null, null, null);
+  public static final SeriesOptions NONE =
+      new SeriesOptions(null, null, null, null, null, null, null, null);
 
   /** Fewer steps than this show no pattern over time. */
   public static final int MIN_LENGTH = 5;
 
   public SeriesOptions {
     reading = ReadingOptions.NONE.equals(reading) ? null : reading;
-  }
-
-  /** Leaves it to the master how rows become series. */
-  public SeriesOptions(
-      @Nullable ReadAs as,
-      @Nullable String idColumn,
-      @Nullable String timeColumn,
-      @Nullable Integer window,
-      @Nullable Integer stride,
-      @Nullable Boolean joinFiles,
-      @Nullable Integer horizon) {
-    this(as, idColumn, timeColumn, window, stride, joinFiles, horizon, null);
-  }
-
-  /** Asks for no forecast. */
-  public SeriesOptions(
-      @Nullable ReadAs as,
-      @Nullable String idColumn,
-      @Nullable String timeColumn,
-      @Nullable Integer window,
-      @Nullable Integer stride,
-      @Nullable Boolean joinFiles) {
-    this(as, idColumn, timeColumn, window, stride, joinFiles, null);
-  }
-
-  /** Leaves it to the master whether tables are joined. */
-  public SeriesOptions(
-      @Nullable ReadAs as,
-      @Nullable String idColumn,
-      @Nullable String timeColumn,
-      @Nullable Integer window,
-      @Nullable Integer stride) {
-    this(as, idColumn, timeColumn, window, stride, null);
   }
 
   /** What the rows of a table are. */

@@ -23,16 +23,6 @@ public record SeriesSource(
     sensors = sensors == null ? null : List.copyOf(sensors);
   }
 
-  /** Creates a source of recordings that were not joined from several tables. */
-  public SeriesSource(
-      Form form,
-      @Nullable String labelColumn,
-      @Nullable String idColumn,
-      @Nullable String timeColumn,
-      @Nullable Windows windows) {
-    this(form, labelColumn, idColumn, timeColumn, windows, null);
-  }
-
   /** The sensors; empty if none were joined. */
   public List<String> joinedSensors() {
     return sensors == null ? List.of() : sensors;
@@ -72,6 +62,6 @@ public record SeriesSource(
 
   /** Returns the source of a form whose only column is the label. */
   public static SeriesSource of(Form form, @Nullable String labelColumn) {
-    return new SeriesSource(form, labelColumn, null, null, null);
+    return new SeriesSource(form, labelColumn, null, null, null, null);
   }
 }

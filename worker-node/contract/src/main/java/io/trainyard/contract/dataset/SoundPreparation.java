@@ -30,11 +30,6 @@ public record SoundPreparation(
     }
   }
 
-  /** Creates a preparation without tags. */
-  public SoundPreparation(int samples, @Nullable NumberLabel numberLabel) {
-    this(samples, numberLabel, null);
-  }
-
   public List<Integer> itemShape() {
     return List.of(samples);
   }

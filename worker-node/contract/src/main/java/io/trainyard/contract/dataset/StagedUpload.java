@@ -21,15 +21,4 @@ public record StagedUpload(
     Instant stagedAt,
     Instant expiresAt,
     UploadPreview preview,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String submittedBy) {
-  /** An upload of the host. */
-  public StagedUpload(
-      String status,
-      String id,
-      String name,
-      Instant stagedAt,
-      Instant expiresAt,
-      UploadPreview preview) {
-    this(status, id, name, stagedAt, expiresAt, preview, null);
-  }
-}
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String submittedBy) {}

@@ -31,64 +31,6 @@ public record StoreAnswer(
     @Nullable String otherName,
     @Nullable String earlierVersion) {
 
-  /** Creates the answer for data that has no later version. */
-  public StoreAnswer(
-      String status,
-      String id,
-      String name,
-      String source,
-      boolean synthetic,
-      long items,
-      int chunks,
-      long rawBytes,
-      long storedBytes,
-      int copies,
-      double seconds,
-      @Nullable String otherName) {
-    this(
-        status,
-        id,
-        name,
-        source,
-        synthetic,
-        items,
-        chunks,
-        rawBytes,
-        storedBytes,
-        copies,
-        seconds,
-        otherName,
-        null);
-  }
-
-  /** Creates the answer for a dataset that has the requested name. */
-  public StoreAnswer(
-      String status,
-      String id,
-      String name,
-      String source,
-      boolean synthetic,
-      long items,
-      int chunks,
-      long rawBytes,
-      long storedBytes,
-      int copies,
-      double seconds) {
-    this(
-        status,
-        id,
-        name,
-        source,
-        synthetic,
-        items,
-        chunks,
-        rawBytes,
-        storedBytes,
-        copies,
-        seconds,
-        null);
-  }
-
   /** The name by which a run gets exactly this data. */
   public String reference() {
     return earlierVersion != null ? earlierVersion : Objects.requireNonNullElse(otherName, name);

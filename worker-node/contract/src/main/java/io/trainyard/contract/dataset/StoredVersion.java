@@ -39,7 +39,7 @@ public record StoredVersion(
   /** Returns this version as the successor of another dataset with the same items. */
   public StoredVersion after(String parent) {
     return new StoredVersion(
-        new VersionInfo(info.number(), parent, info.changes()),
+        new VersionInfo(info.number(), parent, info.changes(), null),
         classMap,
         nextId,
         nextSlot,

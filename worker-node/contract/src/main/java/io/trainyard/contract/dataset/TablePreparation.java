@@ -44,57 +44,6 @@ public record TablePreparation(
     texts = texts == null ? List.of() : List.copyOf(texts);
   }
 
-  /** Creates the preparation of a table with classes or a number. */
-  public TablePreparation(
-      List<InputColumn> inputs,
-      List<String> columns,
-      boolean header,
-      @Nullable String classColumn,
-      @Nullable String delimiter,
-      @Nullable List<TextColumn> texts,
-      @Nullable NumberLabel numberLabel) {
-    this(
-        inputs,
-        columns,
-        header,
-        classColumn,
-        delimiter,
-        texts == null ? List.of() : texts,
-        numberLabel,
-        null,
-        null);
-  }
-
-  /** Creates the preparation of a table with classes. */
-  public TablePreparation(
-      List<InputColumn> inputs,
-      List<String> columns,
-      boolean header,
-      @Nullable String classColumn,
-      @Nullable String delimiter,
-      @Nullable List<TextColumn> texts) {
-    this(inputs, columns, header, classColumn, delimiter, texts, null);
-  }
-
-  /** Creates the preparation of a table without texts. */
-  public TablePreparation(
-      List<InputColumn> inputs,
-      List<String> columns,
-      boolean header,
-      @Nullable String classColumn,
-      @Nullable String delimiter) {
-    this(inputs, columns, header, classColumn, delimiter, null);
-  }
-
-  /** Creates the preparation of a table whose delimiter is not known. */
-  public TablePreparation(
-      List<InputColumn> inputs,
-      List<String> columns,
-      boolean header,
-      @Nullable String classColumn) {
-    this(inputs, columns, header, classColumn, null);
-  }
-
   /** How many numbers an item has. */
   public int itemSize() {
     return inputs.stream().mapToInt(InputColumn::size).sum() + texts.size();

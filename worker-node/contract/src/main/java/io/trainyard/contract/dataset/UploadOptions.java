@@ -70,7 +70,26 @@ public record UploadOptions(
   public static final String NO_GROUP = "none";
 
   public static final UploadOptions NONE =
-      new UploadOptions(null, null, null, null, null, false, null, 0);
+      new UploadOptions(
+          null,
+          null,
+          null,
+          null,
+          null,
+          false,
+          null,
+          0,
+          null,
+          null,
+          Map.of(),
+          List.of(),
+          null,
+          null,
+          null,
+          null,
+          SeriesOptions.NONE,
+          null,
+          Map.of());
 
   /** The characters that may separate a table's columns; a blank stands for any number of them. */
   public static final List<String> DELIMITERS = List.of(",", ";", "\t", "|", " ");
@@ -130,134 +149,6 @@ public record UploadOptions(
     if (rows != null && columns != null && Math.max(rows, columns) > MAX_SIDE) {
       throw refused("resize", rows + "x" + columns, "at most " + MAX_SIDE + " a side");
     }
-  }
-
-  /** Creates options that leave it to the master what gaps mean. */
-  public UploadOptions(
-      @Nullable String label,
-      @Nullable Boolean header,
-      @Nullable String delimiter,
-      @Nullable Integer rows,
-      @Nullable Integer columns,
-      boolean grey,
-      @Nullable Double testShare,
-      long seed,
-      @Nullable Boolean decimalComma,
-      @Nullable Boolean dayFirst,
-      Map<String, ColumnUse> columnUses,
-      List<String> textColumns,
-      @Nullable LabelKind predict,
-      @Nullable Boolean mergeClasses,
-      @Nullable String group,
-      @Nullable SplitKind split,
-      SeriesOptions series,
-      @Nullable String tagSeparator) {
-    this(
-        label,
-        header,
-        delimiter,
-        rows,
-        columns,
-        grey,
-        testShare,
-        seed,
-        decimalComma,
-        dayFirst,
-        columnUses,
-        textColumns,
-        predict,
-        mergeClasses,
-        group,
-        split,
-        series,
-        tagSeparator,
-        Map.of());
-  }
-
-  /** Creates options that leave it to the master what separates tags. */
-  public UploadOptions(
-      @Nullable String label,
-      @Nullable Boolean header,
-      @Nullable String delimiter,
-      @Nullable Integer rows,
-      @Nullable Integer columns,
-      boolean grey,
-      @Nullable Double testShare,
-      long seed,
-      @Nullable Boolean decimalComma,
-      @Nullable Boolean dayFirst,
-      Map<String, ColumnUse> columnUses,
-      List<String> textColumns,
-      @Nullable LabelKind predict,
-      @Nullable Boolean mergeClasses,
-      @Nullable String group,
-      @Nullable SplitKind split,
-      SeriesOptions series) {
-    this(
-        label,
-        header,
-        delimiter,
-        rows,
-        columns,
-        grey,
-        testShare,
-        seed,
-        decimalComma,
-        dayFirst,
-        columnUses,
-        textColumns,
-        predict,
-        mergeClasses,
-        group,
-        split,
-        series,
-        null);
-  }
-
-  /** Creates options that leave it to the master which columns are texts. */
-  public UploadOptions(
-      @Nullable String label,
-      @Nullable Boolean header,
-      @Nullable String delimiter,
-      @Nullable Integer rows,
-      @Nullable Integer columns,
-      boolean grey,
-      @Nullable Double testShare,
-      long seed,
-      @Nullable Boolean decimalComma,
-      @Nullable Boolean dayFirst,
-      Map<String, ColumnUse> columnUses) {
-    this(
-        label,
-        header,
-        delimiter,
-        rows,
-        columns,
-        grey,
-        testShare,
-        seed,
-        decimalComma,
-        dayFirst,
-        columnUses,
-        List.of(),
-        null,
-        null,
-        null,
-        null,
-        SeriesOptions.NONE);
-  }
-
-  /** Creates options without those for single columns. */
-  public UploadOptions(
-      @Nullable String label,
-      @Nullable Boolean header,
-      @Nullable String delimiter,
-      @Nullable Integer rows,
-      @Nullable Integer columns,
-      boolean grey,
-      @Nullable Double testShare,
-      long seed) {
-    this(label, header, delimiter, rows, columns, grey, testShare, seed, null, null, Map.of());
   }
 
   public boolean mergesClasses() {

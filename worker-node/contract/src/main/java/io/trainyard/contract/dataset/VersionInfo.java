@@ -16,9 +16,6 @@ public record VersionInfo(
     String parent,
     VersionChanges changes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long addedBytes) {
-  public VersionInfo(int number, String parent, VersionChanges changes) {
-    this(number, parent, changes, null);
-  }
 
   public VersionInfo adding(@Nullable Long bytes) {
     return new VersionInfo(number, parent, changes, bytes);

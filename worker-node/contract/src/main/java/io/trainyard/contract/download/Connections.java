@@ -31,7 +31,7 @@ final class Connections {
 
   Connections(Map<String, String> environment) {
     this.proxies = new ProxyVariables(environment);
-    this.authorities = new TrustedAuthorities(environment);
+    this.authorities = TrustedAuthorities.of(environment);
   }
 
   /** Returns a response with any status. */

@@ -38,8 +38,8 @@ record TrustedAuthorities(Map<String, String> environment, List<Path> systemFile
 
   private static final List<String> SYSTEM_STORES = List.of("Windows-ROOT", "KeychainStore");
 
-  TrustedAuthorities(Map<String, String> environment) {
-    this(Map.copyOf(environment), LINUX_FILES);
+  static TrustedAuthorities of(Map<String, String> environment) {
+    return new TrustedAuthorities(Map.copyOf(environment), LINUX_FILES);
   }
 
   SSLContext context() throws DownloadException {

@@ -23,8 +23,8 @@ public record EncoderList(
   }
 
   /** Sorts each encoder into its list. */
-  public EncoderList(List<EncoderView> all) {
-    this(
+  public static EncoderList of(List<EncoderView> all) {
+    return new EncoderList(
         taking(all, EncoderField.ENCODER),
         taking(all, EncoderField.FORECASTER),
         taking(all, EncoderField.SOUND_ENCODER));

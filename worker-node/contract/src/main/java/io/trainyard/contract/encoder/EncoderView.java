@@ -46,18 +46,6 @@ public record EncoderView(
     files = List.copyOf(files);
   }
 
-  public EncoderView(
-      String name,
-      Encoder.Input input,
-      String licence,
-      List<WeightsFile> files,
-      long bytes,
-      State state,
-      long doneBytes,
-      @Nullable String error) {
-    this(name, input, licence, files, bytes, state, doneBytes, error, null);
-  }
-
   public EncoderView withRetry(@Nullable DownloadRetry next) {
     return new EncoderView(name, input, licence, files, bytes, state, doneBytes, error, next);
   }
@@ -72,6 +60,7 @@ public record EncoderView(
         encoder.bytes(),
         state,
         doneBytes,
-        error);
+        error,
+        null);
   }
 }

@@ -36,31 +36,6 @@ public record Problem(
     choices = choices == null ? null : List.copyOf(choices);
   }
 
-  /** A problem that only its detail describes. */
-  public Problem(
-      String type,
-      String title,
-      int status,
-      ErrorCode code,
-      String detail,
-      @Nullable String field,
-      @Nullable String runId,
-      @Nullable List<String> choices) {
-    this(type, title, status, code, detail, field, runId, choices, null);
-  }
-
-  /** A problem that leaves no choice. */
-  public Problem(
-      String type,
-      String title,
-      int status,
-      ErrorCode code,
-      String detail,
-      @Nullable String field,
-      @Nullable String runId) {
-    this(type, title, status, code, detail, field, runId, null);
-  }
-
   /** Returns a copy with the values among which the user has to select one. */
   public Problem withChoices(List<String> values) {
     return new Problem(type, title, status, code, detail, field, runId, values, codedReason);
@@ -84,6 +59,8 @@ public record Problem(
         code,
         detail,
         field,
-        runId);
+        runId,
+        null,
+        null);
   }
 }

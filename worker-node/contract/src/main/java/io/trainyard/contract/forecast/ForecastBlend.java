@@ -29,9 +29,4 @@ public record ForecastBlend(
       throw new IllegalArgumentException("the weights or margins of the forecast are impossible");
     }
   }
-
-  /** Creates a blend that knows nothing about totals. */
-  public ForecastBlend(Map<String, Double> weights, List<Double> margins) {
-    this(weights, margins, null);
-  }
 }

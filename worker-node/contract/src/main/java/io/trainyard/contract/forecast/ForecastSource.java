@@ -44,18 +44,6 @@ public record ForecastSource(
     units = units == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(units));
   }
 
-  /** Creates a source that is read as 0.3.0 did. */
-  public ForecastSource(
-      String timeColumn,
-      List<String> timeParts,
-      NumericColumnFormat timeFormat,
-      List<String> idColumns,
-      String label,
-      boolean sums,
-      List<Input> inputs) {
-    this(timeColumn, timeParts, timeFormat, idColumns, label, sums, inputs, null, Map.of());
-  }
-
   /** See {@link ReadingOptions#holidays}; null for none. */
   public @Nullable String holidays() {
     return reading == null ? null : reading.asked().holidays();

@@ -23,11 +23,6 @@ public record ForecastSpan(
     Objects.requireNonNull(repeated);
   }
 
-  /** Creates a span without details. */
-  public ForecastSpan(int steps, String unit, String repeated, int backtests) {
-    this(steps, unit, repeated, backtests, null);
-  }
-
   /**
    * What else the backtests have shown.
    *

@@ -34,12 +34,6 @@ public record SeriesPreview(
     regions = regions == null ? null : Collections.unmodifiableMap(new TreeMap<>(regions));
   }
 
-  /** Creates a preview without holidays. */
-  public SeriesPreview(
-      String sentence, List<CodedReason> clauses, ReadingOptions chosen, List<Sample> samples) {
-    this(sentence, clauses, chosen, samples, null);
-  }
-
   /**
    * One series to draw.
    *

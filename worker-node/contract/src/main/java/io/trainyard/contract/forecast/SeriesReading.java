@@ -38,18 +38,6 @@ public record SeriesReading(
     closed = closed == null ? null : List.copyOf(closed);
   }
 
-  /** Creates a reading as 0.4.0 has stored it. */
-  public SeriesReading(
-      ReadingOptions asked,
-      ReadingOptions.Combine combine,
-      ReadingOptions.Missing missing,
-      boolean gathered,
-      @Nullable List<Integer> closed,
-      @Nullable Parts parts,
-      @Nullable String unfinished) {
-    this(asked, combine, missing, gathered, closed, parts, unfinished, null, null);
-  }
-
   /**
    * The parts of a period, such as the days of a month, which tell whether it is over.
    *

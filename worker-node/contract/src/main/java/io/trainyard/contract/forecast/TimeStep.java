@@ -50,8 +50,8 @@ public record TimeStep(
     }
   }
 
-  public TimeStep(Unit unit, int count, long anchor, int day) {
-    this(unit, count, anchor, day, null);
+  public static TimeStep of(Unit unit, int count, long anchor, int day) {
+    return new TimeStep(unit, count, anchor, day, null);
   }
 
   /** The unit in which a time lies: seconds since 1970, or the plain number of a year or step. */

@@ -125,32 +125,9 @@ public sealed interface JournalEvent {
       @Nullable List<String> given)
       implements RunEvent {
 
-    /** Creates an event that does not record which settings a user has given. */
-    public Submitted(
-        String runId,
-        RunSpec spec,
-        String requestHash,
-        @Nullable Lineage parent,
-        @Nullable Checkpoint startFrom,
-        @Nullable Integer priority,
-        @Nullable Trial trial) {
-      this(runId, spec, requestHash, parent, startFrom, priority, trial, null);
-    }
-
-    /** Creates an event for a run that is not part of a search. */
-    public Submitted(
-        String runId,
-        RunSpec spec,
-        String requestHash,
-        @Nullable Lineage parent,
-        @Nullable Checkpoint startFrom,
-        @Nullable Integer priority) {
-      this(runId, spec, requestHash, parent, startFrom, priority, null);
-    }
-
     /** Creates an event for a run without a parent and with priority 0. */
     public static Submitted of(String runId, RunSpec spec, String requestHash) {
-      return new Submitted(runId, spec, requestHash, null, null, null);
+      return new Submitted(runId, spec, requestHash, null, null, null, null, null);
     }
   }
 
@@ -229,34 +206,18 @@ public sealed interface JournalEvent {
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record CancelRequested(String runId, @Nullable String why, @Nullable CodedReason codedReason)
-      implements RunEvent {
-    public CancelRequested(String runId, @Nullable String why) {
-      this(runId, why, null);
-    }
-
-    public CancelRequested(String runId) {
-      this(runId, null);
-    }
-  }
+      implements RunEvent {}
 
   /** {@code why} is the reason if a search pauses its trial; null if a user pauses the run. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record PauseRequested(String runId, @Nullable String why) implements RunEvent {
-    public PauseRequested(String runId) {
-      this(runId, null);
-    }
-  }
+  record PauseRequested(String runId, @Nullable String why) implements RunEvent {}
 
   /**
    * {@code why} is the reason if a search resumes a trial that it has paused; null if a user
    * resumes the run.
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record ResumeRequested(String runId, @Nullable String why) implements RunEvent {
-    public ResumeRequested(String runId) {
-      this(runId, null);
-    }
-  }
+  record ResumeRequested(String runId, @Nullable String why) implements RunEvent {}
 
   /** A user changes a hyperparameter while the run trains. The value is absolute. */
   record SteerRequested(String runId, SteerKey key, double value) implements RunEvent {}
@@ -284,33 +245,12 @@ public sealed interface JournalEvent {
       tags = tags == null ? null : List.copyOf(tags);
     }
 
-    /** Creates an event without an estimate. */
-    public Annotated(
-        String runId,
-        @Nullable String name,
-        @Nullable List<String> tags,
-        @Nullable String notes,
-        @Nullable Boolean archived,
-        @Nullable Double threshold) {
-      this(runId, name, tags, notes, archived, threshold, null);
-    }
-
     public Annotated withEstimate(@Nullable Estimate measured) {
       return new Annotated(runId, name, tags, notes, archived, threshold, measured);
     }
 
     public static Annotated ofThreshold(String runId, double threshold) {
-      return new Annotated(runId, null, null, null, null, threshold);
-    }
-
-    /** Leaves the threshold unchanged. */
-    public Annotated(
-        String runId,
-        @Nullable String name,
-        @Nullable List<String> tags,
-        @Nullable String notes,
-        @Nullable Boolean archived) {
-      this(runId, name, tags, notes, archived, null);
+      return new Annotated(runId, null, null, null, null, threshold, null);
     }
   }
 
@@ -353,17 +293,6 @@ public sealed interface JournalEvent {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double validationError)
       implements OwnerEvent {
 
-    /** The report of a trial with classes. */
-    public TrialReported(
-        String runId,
-        int attempt,
-        Owner owner,
-        int epoch,
-        double validationAccuracy,
-        double validationLoss) {
-      this(runId, attempt, owner, epoch, validationAccuracy, validationLoss, null);
-    }
-
     public Score validationScore() {
       return validationError == null
           ? ScoreMetric.ACCURACY.of(validationAccuracy)
@@ -380,11 +309,7 @@ public sealed interface JournalEvent {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record SearchSubmitted(
       String searchId, SearchSpec spec, String requestHash, @Nullable SearchFinal searchFinal)
-      implements SearchEvent {
-    public SearchSubmitted(String searchId, SearchSpec spec, String requestHash) {
-      this(searchId, spec, requestHash, null);
-    }
-  }
+      implements SearchEvent {}
 
   /** A user controls a search, or a master ends it because its time is used up. */
   record SearchControlled(String searchId, SearchAction action) implements SearchEvent {}
@@ -401,11 +326,7 @@ public sealed interface JournalEvent {
       @Nullable String bestRunId,
       @Nullable String label,
       @Nullable SearchConclusion conclusion)
-      implements SearchEvent {
-    public SearchEnded(String searchId, @Nullable String bestRunId, @Nullable String label) {
-      this(searchId, bestRunId, label, null);
-    }
-  }
+      implements SearchEvent {}
 
   /** A user has removed a search. Its id stays taken, and its trials become ordinary runs. */
   record SearchRemoved(String searchId) implements SearchEvent {}

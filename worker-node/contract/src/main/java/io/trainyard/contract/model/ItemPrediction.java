@@ -39,45 +39,18 @@ public record ItemPrediction(
     notes = Remarks.unlessEmpty(notes);
   }
 
-  /** A prediction without boxes. */
-  public ItemPrediction(
-      String item,
-      List<ClassProbability> classes,
-      @Nullable PictureUse picture,
-      @Nullable String error,
-      @Nullable PredictedNumber number,
-      @Nullable Boolean unfamiliar,
-      @Nullable List<UnfamiliarCell> unfamiliarCells,
-      @Nullable List<String> notes,
-      @Nullable PredictedTags tags) {
-    this(item, classes, picture, error, number, unfamiliar, unfamiliarCells, notes, tags, null);
-  }
-
-  /** The prediction of a class or a number. */
-  public ItemPrediction(
-      String item,
-      List<ClassProbability> classes,
-      @Nullable PictureUse picture,
-      @Nullable String error,
-      @Nullable PredictedNumber number,
-      @Nullable Boolean unfamiliar,
-      @Nullable List<UnfamiliarCell> unfamiliarCells,
-      @Nullable List<String> notes) {
-    this(item, classes, picture, error, number, unfamiliar, unfamiliarCells, notes, null);
-  }
-
   /** The prediction of a class. */
-  public ItemPrediction(
+  public static ItemPrediction ofClass(
       String item,
       List<ClassProbability> classes,
       @Nullable PictureUse picture,
       @Nullable String error) {
-    this(item, classes, picture, error, null, null, null, null);
+    return new ItemPrediction(item, classes, picture, error, null, null, null, null, null, null);
   }
 
   /** The prediction of a number, without remarks. */
   public static ItemPrediction ofNumber(String item, PredictedNumber number) {
-    return new ItemPrediction(item, List.of(), null, null, number, null, null, null);
+    return new ItemPrediction(item, List.of(), null, null, number, null, null, null, null, null);
   }
 
   /** Why the item is unfamiliar, then the notes. */

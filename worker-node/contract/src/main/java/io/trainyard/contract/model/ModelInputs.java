@@ -35,23 +35,13 @@ public record ModelInputs(
     itemShape = List.copyOf(itemShape);
   }
 
-  /** Creates the inputs of a model of rows, pictures or recordings. */
-  public ModelInputs(
-      String runId,
-      List<String> labels,
-      List<Integer> itemShape,
-      @Nullable Preparation preparation,
-      @Nullable SeriesPreparation series) {
-    this(runId, labels, itemShape, preparation, series, null);
-  }
-
   /** Puts the preparation into the field for its kind. */
-  public ModelInputs(
+  public static ModelInputs of(
       String runId,
       List<String> labels,
       List<Integer> itemShape,
       @Nullable Preparation preparation) {
-    this(
+    return new ModelInputs(
         runId,
         labels,
         itemShape,

@@ -16,7 +16,7 @@ public record ModelList(
   }
 
   /** A list of all models. */
-  public ModelList(List<ModelView> models) {
-    this(models, models.size());
+  public static ModelList of(List<ModelView> models) {
+    return new ModelList(models, models.size());
   }
 }

@@ -27,10 +27,6 @@ public record PictureUse(
   /** Size of the largest picture file in a dataset or a form, which the master keeps on disk. */
   public static final int MAX_STORED_FILE_BYTES = 64 << 20;
 
-  public PictureUse(int width, int height, boolean inverted, boolean centred) {
-    this(width, height, inverted, centred, null, null);
-  }
-
   public PictureUse with(boolean wasCleaned, boolean wasThickened) {
     return new PictureUse(
         width, height, inverted, centred, wasCleaned ? true : null, wasThickened ? true : null);

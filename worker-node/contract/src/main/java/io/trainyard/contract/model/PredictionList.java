@@ -47,34 +47,6 @@ public record PredictionList(
     totals = totals == null ? List.of() : List.copyOf(totals);
   }
 
-  /** Creates a list without totals. */
-  public PredictionList(
-      List<ItemPrediction> predictions,
-      List<String> notes,
-      String runId,
-      @Nullable String runName,
-      ModelType model,
-      Stage stage,
-      String blobId,
-      int epoch,
-      long iteration,
-      double milliseconds,
-      boolean loaded) {
-    this(
-        predictions,
-        notes,
-        runId,
-        runName,
-        model,
-        stage,
-        blobId,
-        epoch,
-        iteration,
-        milliseconds,
-        loaded,
-        List.of());
-  }
-
   public PredictionList withTotals(List<ForecastTotal> sums) {
     return new PredictionList(
         predictions,

@@ -26,16 +26,6 @@ public record Checkpoint(
     @Nullable Double validationAccuracy,
     @Nullable Double validationError,
     @Nullable Long totalIterations) {
-  /** A checkpoint that does not tell how far its run is. */
-  public Checkpoint(
-      String blobId,
-      long bytes,
-      int epoch,
-      long iteration,
-      @Nullable Double validationAccuracy,
-      @Nullable Double validationError) {
-    this(blobId, bytes, epoch, iteration, validationAccuracy, validationError, null);
-  }
 
   /** The same checkpoint of a run with so many iterations; 0 if they are unknown. */
   public Checkpoint outOf(long total) {
@@ -47,12 +37,6 @@ public record Checkpoint(
         validationAccuracy,
         validationError,
         total > 0 ? total : null);
-  }
-
-  /** A checkpoint of a run with classes. */
-  public Checkpoint(
-      String blobId, long bytes, int epoch, long iteration, @Nullable Double validationAccuracy) {
-    this(blobId, bytes, epoch, iteration, validationAccuracy, null);
   }
 
   public @Nullable Score validationScore() {

@@ -32,42 +32,17 @@ public record CloneRequest(
     @JsonAnySetter @JsonAnyGetter Map<String, Object> additional) {
 
   public static final CloneRequest SAME =
-      new CloneRequest(null, null, null, null, null, null, null, null, null, null);
+      new CloneRequest(null, null, null, null, null, null, null, null, null, null, Map.of());
 
   public CloneRequest {
     tags = tags == null ? null : List.copyOf(tags);
     additional = HyperparameterValidation.requested(additional, CloneRequest.class);
   }
 
-  /** A request without additional hyperparameters. */
-  public CloneRequest(
-      @Nullable String model,
-      @Nullable String dataset,
-      @Nullable Integer epochs,
-      @Nullable Integer batchSize,
-      @Nullable Double learningRate,
-      @Nullable Long seed,
-      @Nullable Integer workers,
-      @Nullable String name,
-      @Nullable List<String> tags,
-      @Nullable Integer priority) {
-    this(
-        model,
-        dataset,
-        epochs,
-        batchSize,
-        learningRate,
-        seed,
-        workers,
-        name,
-        tags,
-        priority,
-        Map.of());
-  }
-
   /** The same settings on another dataset. Without a name, the run's own is kept. */
   public static CloneRequest ofDataset(String dataset, @Nullable String name) {
-    return new CloneRequest(null, dataset, null, null, null, null, null, name, null, null);
+    return new CloneRequest(
+        null, dataset, null, null, null, null, null, name, null, null, Map.of());
   }
 
   public CloneRequest withEpochs(int other) {

@@ -23,14 +23,4 @@ public record ComputerWork(
     @Nullable Double savedSeconds,
     @Nullable Double linkMegabits,
     @Nullable String released,
-    @Nullable String failure) {
-  /** The work of a computer without a named failure. */
-  public ComputerWork(
-      String computer,
-      double share,
-      @Nullable Double savedSeconds,
-      @Nullable Double linkMegabits,
-      @Nullable String released) {
-    this(computer, share, savedSeconds, linkMegabits, released, null);
-  }
-}
+    @Nullable String failure) {}

@@ -24,11 +24,6 @@ public record ContinueRequest(int epochs, @Nullable String from) {
     from = from == null ? null : known(from);
   }
 
-  /** Continues from the last network. */
-  public ContinueRequest(int epochs) {
-    this(epochs, null);
-  }
-
   /** Returns whether the new run starts from the best network instead of the last one. */
   public boolean startsFromBest() {
     return from != null;

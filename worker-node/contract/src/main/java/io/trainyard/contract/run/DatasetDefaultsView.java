@@ -40,34 +40,4 @@ public record DatasetDefaultsView(
       dependent = List.copyOf(dependent);
     }
   }
-
-  /** Defaults without rules. */
-  public DatasetDefaultsView(
-      String dataset,
-      List<ModelDefaultsView> models,
-      @Nullable Recommendation recommended,
-      @Nullable ExpectedTimes expected,
-      @Nullable List<ApplicableSettings> applicable) {
-    this(dataset, models, recommended, expected, applicable, null);
-  }
-
-  /** Defaults that do not say which settings apply. */
-  public DatasetDefaultsView(
-      String dataset,
-      List<ModelDefaultsView> models,
-      @Nullable Recommendation recommended,
-      @Nullable ExpectedTimes expected) {
-    this(dataset, models, recommended, expected, null);
-  }
-
-  /** Defaults without times. */
-  public DatasetDefaultsView(
-      String dataset, List<ModelDefaultsView> models, @Nullable Recommendation recommended) {
-    this(dataset, models, recommended, null);
-  }
-
-  /** Defaults without a recommendation. */
-  public DatasetDefaultsView(String dataset, List<ModelDefaultsView> models) {
-    this(dataset, models, null);
-  }
 }

@@ -27,14 +27,4 @@ public record EndedRun(
   public EndedRun {
     labels = List.copyOf(labels);
   }
-
-  /** A run without a threshold. */
-  public EndedRun(
-      RunView view,
-      Origin origin,
-      String requestHash,
-      List<String> labels,
-      @Nullable String blobId) {
-    this(view, origin, requestHash, labels, blobId, null);
-  }
 }

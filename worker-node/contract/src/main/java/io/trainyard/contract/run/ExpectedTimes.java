@@ -28,17 +28,4 @@ public record ExpectedTimes(
             ? Map.of()
             : Collections.unmodifiableMap(new TreeMap<>(fineTuningSeconds));
   }
-
-  /** For one computer. */
-  public ExpectedTimes(
-      long recommendedSeconds,
-      Map<ModelType, Long> fromScratchSeconds,
-      Map<String, Long> fineTuningSeconds) {
-    this(recommendedSeconds, fromScratchSeconds, fineTuningSeconds, null);
-  }
-
-  /** For a dataset on which no encoder can be fine-tuned. */
-  public ExpectedTimes(long recommendedSeconds, Map<ModelType, Long> fromScratchSeconds) {
-    this(recommendedSeconds, fromScratchSeconds, Map.of());
-  }
 }

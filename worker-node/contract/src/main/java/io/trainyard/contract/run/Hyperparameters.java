@@ -52,8 +52,8 @@ public record Hyperparameters(
   }
 
   /** The other hyperparameters have the model type's defaults. */
-  public Hyperparameters(int epochs, int batchSize, double learningRate, long seed) {
-    this(epochs, batchSize, learningRate, seed, Map.of());
+  public static Hyperparameters of(int epochs, int batchSize, double learningRate, long seed) {
+    return new Hyperparameters(epochs, batchSize, learningRate, seed, Map.of());
   }
 
   /** The value of a hyperparameter; the model type must have it. */

@@ -16,11 +16,4 @@ public record ModelDefaultsView(
     ModelType model,
     @Nullable Hyperparameters hyperparameters,
     @Nullable String reason,
-    @Nullable CodedReason codedReason) {
-
-  /** The reason has no code. */
-  public ModelDefaultsView(
-      ModelType model, @Nullable Hyperparameters hyperparameters, @Nullable String reason) {
-    this(model, hyperparameters, reason, null);
-  }
-}
+    @Nullable CodedReason codedReason) {}

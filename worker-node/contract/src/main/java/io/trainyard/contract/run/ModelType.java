@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
 public enum ModelType {
-  MLP(0.982, 535_818, new Hyperparameters(3, 128, 0.001, 42), Map.of("units", List.of(512, 256))),
+  MLP(0.982, 535_818, Hyperparameters.of(3, 128, 0.001, 42), Map.of("units", List.of(512, 256))),
   CNN(
       0.991,
       225_034,
-      new Hyperparameters(2, 128, 0.001, 42),
+      Hyperparameters.of(2, 128, 0.001, 42),
       Map.of("filters", List.of(32, 64), "units", List.of(128))),
-  LSTM(0.987, 81_674, new Hyperparameters(3, 128, 0.002, 42), Map.of("units", List.of(128)));
+  LSTM(0.987, 81_674, Hyperparameters.of(3, 128, 0.002, 42), Map.of("units", List.of(128)));
 
   /** In a request, this word in place of a model type lets the master choose one. */
   public static final String AUTO = "auto";

@@ -17,10 +17,6 @@ public record Recommendation(
     Hyperparameters hyperparameters,
     ModelChoice choice,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable QuickRun quick) {
-  /** A recommendation without a quick run. */
-  public Recommendation(ModelType model, Hyperparameters hyperparameters, ModelChoice choice) {
-    this(model, hyperparameters, choice, null);
-  }
 
   /** The same with one more sentence. */
   public Recommendation because(CodedReason why) {

@@ -29,12 +29,8 @@ public record RunError(
     lastLines = lastLines == null ? null : List.copyOf(lastLines);
   }
 
-  public RunError(String code, String message, @Nullable List<LogLine> lastLines) {
-    this(code, message, lastLines, null);
-  }
-
-  public RunError(String code, String message) {
-    this(code, message, null);
+  public static RunError of(String code, String message) {
+    return new RunError(code, message, null, null);
   }
 
   /** Returns a copy with the last log lines. */

@@ -34,95 +34,8 @@ public record RunProgress(
     @Nullable Double validationError,
     @Nullable Integer threads) {
 
-  /** The progress of a run whose worker does not name its threads. */
-  public RunProgress(
-      String runId,
-      int attempt,
-      Phase phase,
-      int epoch,
-      int epochs,
-      long iteration,
-      long totalIterations,
-      @Nullable Double loss,
-      @Nullable Double imagesPerSecond,
-      @Nullable RunWorkers workers,
-      @Nullable CodedReason workerLimit,
-      @Nullable EncodingProgress encoding,
-      @Nullable Double validationError) {
-    this(
-        runId,
-        attempt,
-        phase,
-        epoch,
-        epochs,
-        iteration,
-        totalIterations,
-        loss,
-        imagesPerSecond,
-        workers,
-        workerLimit,
-        encoding,
-        validationError,
-        null);
-  }
-
-  /** The progress of a run that is not encoding its dataset. */
-  public RunProgress(
-      String runId,
-      int attempt,
-      Phase phase,
-      int epoch,
-      int epochs,
-      long iteration,
-      long totalIterations,
-      @Nullable Double loss,
-      @Nullable Double imagesPerSecond,
-      @Nullable RunWorkers workers,
-      @Nullable CodedReason workerLimit) {
-    this(
-        runId,
-        attempt,
-        phase,
-        epoch,
-        epochs,
-        iteration,
-        totalIterations,
-        loss,
-        imagesPerSecond,
-        workers,
-        workerLimit,
-        null,
-        null);
-  }
-
-  /** The progress of a run with as many workers as requested. */
-  public RunProgress(
-      String runId,
-      int attempt,
-      Phase phase,
-      int epoch,
-      int epochs,
-      long iteration,
-      long totalIterations,
-      @Nullable Double loss,
-      @Nullable Double imagesPerSecond,
-      @Nullable RunWorkers workers) {
-    this(
-        runId,
-        attempt,
-        phase,
-        epoch,
-        epochs,
-        iteration,
-        totalIterations,
-        loss,
-        imagesPerSecond,
-        workers,
-        null);
-  }
-
   /** The progress of a run with one worker. */
-  public RunProgress(
+  public static RunProgress ofOneWorker(
       String runId,
       int attempt,
       Phase phase,
@@ -132,7 +45,7 @@ public record RunProgress(
       long totalIterations,
       @Nullable Double loss,
       @Nullable Double imagesPerSecond) {
-    this(
+    return new RunProgress(
         runId,
         attempt,
         phase,
@@ -142,6 +55,10 @@ public record RunProgress(
         totalIterations,
         loss,
         imagesPerSecond,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 

@@ -25,35 +25,9 @@ public record RunQuery(
     int offset,
     @Nullable String trials,
     @Nullable String submittedBy) {
-  /** A query for the runs of everyone. */
-  public RunQuery(
-      @Nullable RunState state,
-      @Nullable ModelType model,
-      @Nullable String tag,
-      @Nullable String text,
-      Archived archived,
-      Sort sort,
-      int limit,
-      int offset,
-      @Nullable String trials) {
-    this(state, model, tag, text, archived, sort, limit, offset, trials, null);
-  }
 
   /** The value of {@code trials} that leaves out the trials of searches. */
   public static final String NO_TRIALS = "none";
-
-  /** A query that also matches the trials of searches. */
-  public RunQuery(
-      @Nullable RunState state,
-      @Nullable ModelType model,
-      @Nullable String tag,
-      @Nullable String text,
-      Archived archived,
-      Sort sort,
-      int limit,
-      int offset) {
-    this(state, model, tag, text, archived, sort, limit, offset, null);
-  }
 
   /** Whether the list contains archived runs. */
   public enum Archived {
@@ -87,7 +61,7 @@ public record RunQuery(
 
   /** A page of all runs including archived ones. */
   public static RunQuery all(Sort sort, int limit, int offset) {
-    return new RunQuery(null, null, null, null, Archived.ALL, sort, limit, offset);
+    return new RunQuery(null, null, null, null, Archived.ALL, sort, limit, offset, null, null);
   }
 
   /** Returns a copy that matches only this state; null matches all. */

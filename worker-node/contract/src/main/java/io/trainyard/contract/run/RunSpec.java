@@ -44,109 +44,38 @@ public record RunSpec(
     tags = List.copyOf(tags);
   }
 
-  /** The constructor of 0.6.0, without a script. */
-  public RunSpec(
-      ModelType model,
-      String dataset,
-      Hyperparameters hyperparameters,
-      @Nullable String name,
-      List<String> tags,
-      @Nullable Integer workers,
-      @Nullable ModelChoice choice,
-      @Nullable LabelKind predict,
-      @Nullable Boolean newerDataset,
-      @Nullable Boolean predictsTags,
-      @Nullable String submittedBy,
-      @Nullable Boolean predictsBoxes) {
-    this(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        choice,
-        predict,
-        newerDataset,
-        predictsTags,
-        submittedBy,
-        predictsBoxes,
-        null);
-  }
-
-  /** The settings of a run of the host. */
-  public RunSpec(
-      ModelType model,
-      String dataset,
-      Hyperparameters hyperparameters,
-      @Nullable String name,
-      List<String> tags,
-      @Nullable Integer workers,
-      @Nullable ModelChoice choice,
-      @Nullable LabelKind predict,
-      @Nullable Boolean newerDataset,
-      @Nullable Boolean predictsTags) {
-    this(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        choice,
-        predict,
-        newerDataset,
-        predictsTags,
-        null,
-        null);
-  }
-
-  /** The settings of a run with classes or a number. */
-  public RunSpec(
-      ModelType model,
-      String dataset,
-      Hyperparameters hyperparameters,
-      @Nullable String name,
-      List<String> tags,
-      @Nullable Integer workers,
-      @Nullable ModelChoice choice,
-      @Nullable LabelKind predict,
-      @Nullable Boolean newerDataset) {
-    this(model, dataset, hyperparameters, name, tags, workers, choice, predict, newerDataset, null);
-  }
-
-  /** The settings of a run on a dataset without derived inputs. */
-  public RunSpec(
-      ModelType model,
-      String dataset,
-      Hyperparameters hyperparameters,
-      @Nullable String name,
-      List<String> tags,
-      @Nullable Integer workers,
-      @Nullable ModelChoice choice,
-      @Nullable LabelKind predict) {
-    this(model, dataset, hyperparameters, name, tags, workers, choice, predict, null);
-  }
-
   /** The settings of a run whose request named the model type. */
-  public RunSpec(
+  public static RunSpec of(
       ModelType model,
       String dataset,
       Hyperparameters hyperparameters,
       @Nullable String name,
       List<String> tags,
       @Nullable Integer workers) {
-    this(model, dataset, hyperparameters, name, tags, workers, null, null);
+    return new RunSpec(
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** The settings of a run that leaves the number of workers open. */
-  public RunSpec(
+  public static RunSpec of(
       ModelType model,
       String dataset,
       Hyperparameters hyperparameters,
       @Nullable String name,
       List<String> tags) {
-    this(model, dataset, hyperparameters, name, tags, null);
+    return RunSpec.of(model, dataset, hyperparameters, name, tags, null);
   }
 
   /** Returns a copy with this name. */

@@ -33,7 +33,7 @@ public record RunWorkers(
   }
 
   /** Workers that nothing limits. */
-  public RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
-    this(count, exchangeShare, speeds, null, List.of());
+  public static RunWorkers unlimited(int count, double exchangeShare, List<WorkerSpeed> speeds) {
+    return new RunWorkers(count, exchangeShare, speeds, null, List.of());
   }
 }

@@ -44,30 +44,16 @@ public record TaskRequest(
   public static final int MOST_WORKERS = MAX_WORKERS;
 
   public static final TaskRequest DEFAULTS =
-      new TaskRequest(null, null, null, null, null, null, null, null, null);
+      new TaskRequest(null, null, null, null, null, null, null, null, null, Map.of());
 
   public TaskRequest {
     tags = tags == null ? null : List.copyOf(tags);
     additional = HyperparameterValidation.requested(additional, TaskRequest.class);
   }
 
-  /** A request without additional hyperparameters. */
-  public TaskRequest(
-      @Nullable String dataset,
-      @Nullable Integer epochs,
-      @Nullable Integer batchSize,
-      @Nullable Double learningRate,
-      @Nullable Long seed,
-      @Nullable Integer workers,
-      @Nullable String name,
-      @Nullable List<String> tags,
-      @Nullable Integer priority) {
-    this(dataset, epochs, batchSize, learningRate, seed, workers, name, tags, priority, Map.of());
-  }
-
   /** A request that leaves all but the dataset to the defaults. */
   public static TaskRequest ofDataset(String dataset) {
-    return new TaskRequest(dataset, null, null, null, null, null, null, null, null);
+    return new TaskRequest(dataset, null, null, null, null, null, null, null, null, Map.of());
   }
 
   public TaskRequest withEpochs(@Nullable Integer other) {
@@ -136,7 +122,7 @@ public record TaskRequest(
       RunFieldLimits.priority(priority);
     }
     checkWorkers(settings.batchSize());
-    return new RunSpec(
+    return RunSpec.of(
         model,
         wanted,
         settings,

@@ -32,16 +32,6 @@ public record AssessedItem(
     similar = List.copyOf(similar);
   }
 
-  /** Creates an item without boxes. */
-  public AssessedItem(
-      Place place,
-      String actual,
-      String predicted,
-      @Nullable Double probability,
-      List<Place> similar) {
-    this(place, actual, predicted, probability, similar, null);
-  }
-
   public AssessedItem withoutCells(List<String> columns) {
     ItemSample item = place.item() == null ? null : place.item().withoutCells(columns);
     return new AssessedItem(

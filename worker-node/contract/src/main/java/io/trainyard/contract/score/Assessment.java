@@ -67,74 +67,8 @@ public record Assessment(
     series = series == null ? List.of() : List.copyOf(series);
   }
 
-  /** An assessment of a model without a stored threshold. */
-  public Assessment(
-      @Nullable Estimate estimate,
-      List<Finding> findings,
-      List<ClassFigures> classes,
-      @Nullable ThresholdCurve curve,
-      List<NumberErrors.Point> points,
-      List<ColumnImportance> importance,
-      ItemPage mistakes,
-      ItemPage doubtfulLabels,
-      List<String> columns,
-      @Nullable String verdict,
-      List<ConfusionCell> confusion,
-      List<MemberScore> members,
-      List<ForecastChart> forecasts,
-      List<SeriesScore> series) {
-    this(
-        estimate,
-        findings,
-        classes,
-        curve,
-        points,
-        importance,
-        mistakes,
-        doubtfulLabels,
-        columns,
-        verdict,
-        confusion,
-        members,
-        forecasts,
-        series,
-        null);
-  }
-
-  /** An assessment without the figures of single series. */
-  public Assessment(
-      @Nullable Estimate estimate,
-      List<Finding> findings,
-      List<ClassFigures> classes,
-      @Nullable ThresholdCurve curve,
-      List<NumberErrors.Point> points,
-      List<ColumnImportance> importance,
-      ItemPage mistakes,
-      ItemPage doubtfulLabels,
-      List<String> columns,
-      @Nullable String verdict,
-      List<ConfusionCell> confusion,
-      List<MemberScore> members,
-      List<ForecastChart> forecasts) {
-    this(
-        estimate,
-        findings,
-        classes,
-        curve,
-        points,
-        importance,
-        mistakes,
-        doubtfulLabels,
-        columns,
-        verdict,
-        confusion,
-        members,
-        forecasts,
-        List.of());
-  }
-
   /** An assessment without a verdict and a confusion matrix. */
-  public Assessment(
+  public static Assessment withoutVerdict(
       @Nullable Estimate estimate,
       List<Finding> findings,
       List<ClassFigures> classes,
@@ -144,7 +78,7 @@ public record Assessment(
       ItemPage mistakes,
       ItemPage doubtfulLabels,
       List<String> columns) {
-    this(
+    return new Assessment(
         estimate,
         findings,
         classes,
@@ -157,7 +91,9 @@ public record Assessment(
         null,
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        List.of(),
+        null);
   }
 
   /** The assessment of a forecast, which has no single items. */
@@ -190,7 +126,8 @@ public record Assessment(
         List.of(),
         members,
         charts,
-        series);
+        series,
+        null);
   }
 
   /**
@@ -200,7 +137,7 @@ public record Assessment(
    */
   public static Assessment of(RunResult result, List<String> classNames) {
     NumberErrors errors = result.testErrors();
-    return new Assessment(
+    return Assessment.withoutVerdict(
         result.withEstimate().estimate(),
         result.findings(),
         ClassAccuracy.of(result, classNames).stream().map(ClassFigures::of).toList(),
@@ -304,6 +241,7 @@ public record Assessment(
         confusion,
         members,
         forecasts,
-        series);
+        series,
+        null);
   }
 }

@@ -29,30 +29,6 @@ public record ClassFigures(
     @Nullable Double sureness,
     @Nullable Double ap50) {
 
-  /** The figures of a class or tag. */
-  public ClassFigures(
-      String name,
-      long items,
-      long correct,
-      long predicted,
-      @Nullable Double precision,
-      @Nullable Double recall,
-      @Nullable Double threshold,
-      @Nullable Double sureness) {
-    this(name, items, correct, predicted, precision, recall, threshold, sureness, null);
-  }
-
-  /** The figures of a class. */
-  public ClassFigures(
-      String name,
-      long items,
-      long correct,
-      long predicted,
-      @Nullable Double precision,
-      @Nullable Double recall) {
-    this(name, items, correct, predicted, precision, recall, null, null);
-  }
-
   public static ClassFigures of(ClassAccuracy counts) {
     return new ClassFigures(
         counts.name(),
@@ -60,7 +36,10 @@ public record ClassFigures(
         counts.correct(),
         counts.predicted(),
         counts.predicted() == 0 ? null : (double) counts.correct() / counts.predicted(),
-        counts.items() == 0 ? null : counts.accuracy());
+        counts.items() == 0 ? null : counts.accuracy(),
+        null,
+        null,
+        null);
   }
 
   public ClassFigures withAp50(double averagePrecision) {
@@ -70,6 +49,6 @@ public record ClassFigures(
 
   public ClassFigures ofTag(double from, @Nullable Double meanProbability) {
     return new ClassFigures(
-        name, items, correct, predicted, precision, recall, from, meanProbability);
+        name, items, correct, predicted, precision, recall, from, meanProbability, null);
   }
 }

@@ -65,90 +65,8 @@ public record Estimate(
     }
   }
 
-  /** An estimate that is not of boxes. */
-  public Estimate(
-      String metric,
-      double value,
-      double low,
-      double high,
-      double baseline,
-      long items,
-      @Nullable Double rmse,
-      @Nullable Double r2,
-      @Nullable ForecastSpan span,
-      @Nullable TagRates tags,
-      @Nullable ChangedScore changed,
-      @Nullable RareClass rare,
-      @Nullable Sums sums,
-      @Nullable Estimate atThreshold) {
-    this(
-        metric,
-        value,
-        low,
-        high,
-        baseline,
-        items,
-        rmse,
-        r2,
-        span,
-        tags,
-        changed,
-        rare,
-        sums,
-        atThreshold,
-        null,
-        null);
-  }
-
-  /** An estimate that is not of a skewed amount. */
-  public Estimate(
-      String metric,
-      double value,
-      double low,
-      double high,
-      double baseline,
-      long items,
-      @Nullable Double rmse,
-      @Nullable Double r2,
-      @Nullable ForecastSpan span,
-      @Nullable TagRates tags,
-      @Nullable ChangedScore changed,
-      @Nullable RareClass rare) {
-    this(
-        metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, rare, null, null);
-  }
-
-  /** An estimate that no change of the data has flattered. */
-  public Estimate(
-      String metric,
-      double value,
-      double low,
-      double high,
-      double baseline,
-      long items,
-      @Nullable Double rmse,
-      @Nullable Double r2,
-      @Nullable ForecastSpan span,
-      @Nullable TagRates tags) {
-    this(metric, value, low, high, baseline, items, rmse, r2, span, tags, null, null);
-  }
-
-  /** An estimate that is not of tags. */
-  public Estimate(
-      String metric,
-      double value,
-      double low,
-      double high,
-      double baseline,
-      long items,
-      @Nullable Double rmse,
-      @Nullable Double r2,
-      @Nullable ForecastSpan span) {
-    this(metric, value, low, high, baseline, items, rmse, r2, span, null);
-  }
-
-  /** An estimate that is not of a forecast. */
-  public Estimate(
+  /** An estimate of classes or of a number, without further details. */
+  public static Estimate of(
       String metric,
       double value,
       double low,
@@ -157,7 +75,9 @@ public record Estimate(
       long items,
       @Nullable Double rmse,
       @Nullable Double r2) {
-    this(metric, value, low, high, baseline, items, rmse, r2, null);
+    return new Estimate(
+        metric, value, low, high, baseline, items, rmse, r2, null, null, null, null, null, null,
+        null, null);
   }
 
   public Estimate withTags(@Nullable TagRates rates) {
@@ -269,7 +189,9 @@ public record Estimate(
   }
 
   public Estimate withSpan(ForecastSpan forecast) {
-    return new Estimate(metric, value, low, high, baseline, items, rmse, r2, forecast);
+    return new Estimate(
+        metric, value, low, high, baseline, items, rmse, r2, forecast, null, null, null, null, null,
+        null, null);
   }
 
   /**
@@ -279,7 +201,7 @@ public record Estimate(
   public static Estimate ofAccuracy(
       double value, double baseline, long items, double independentItems) {
     Interval interval = Interval.ofShare(value, independentItems);
-    return new Estimate(
+    return Estimate.of(
         ScoreMetric.ACCURACY.word(),
         value,
         interval.low(),
@@ -295,7 +217,7 @@ public record Estimate(
     double variance = Math.max(0, errors.rmse() * errors.rmse() - errors.error() * errors.error());
     Interval interval =
         Interval.ofPositiveMean(errors.error(), Math.sqrt(variance), independentItems);
-    return new Estimate(
+    return Estimate.of(
         ScoreMetric.ERROR.word(),
         errors.error(),
         interval.low(),

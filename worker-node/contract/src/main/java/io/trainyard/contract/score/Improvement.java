@@ -90,35 +90,6 @@ public record Improvement(
     caveats = List.copyOf(caveats);
   }
 
-  /** An improvement that does not say whether it is worth showing. */
-  public Improvement(
-      String outcome,
-      String sinceRunId,
-      long sharedItems,
-      @Nullable Score before,
-      @Nullable Score after,
-      @Nullable Double low,
-      @Nullable Double high,
-      int fixed,
-      int broken,
-      List<String> caveats,
-      String sentence) {
-    this(
-        outcome,
-        sinceRunId,
-        sharedItems,
-        before,
-        after,
-        low,
-        high,
-        fixed,
-        broken,
-        caveats,
-        sentence,
-        null,
-        null);
-  }
-
   /**
    * Whether the comparison is worth showing to a user who has not asked for it.
    *

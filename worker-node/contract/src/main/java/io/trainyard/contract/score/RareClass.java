@@ -24,16 +24,13 @@ public record RareClass(
     Objects.requireNonNull(name);
   }
 
-  public RareClass(String name, double recall, double precision, @Nullable Double threshold) {
-    this(name, recall, precision, threshold, null);
-  }
-
   /** Returns the recall and the precision of a model with these figures for the class. */
   public static RareClass of(ClassFigures figures) {
     return new RareClass(
         figures.name(),
         Objects.requireNonNullElse(figures.recall(), 0.0),
         Objects.requireNonNullElse(figures.precision(), 0.0),
+        null,
         null);
   }
 

@@ -33,11 +33,6 @@ public record Sums(
     Objects.requireNonNull(answer);
   }
 
-  /** Creates sums about which nothing else is known. */
-  public Sums(String answer, double share, boolean beatsGuessing) {
-    this(answer, share, beatsGuessing, null, null);
-  }
-
   /**
    * How and why the sum of the answers differs from the true total.
    *

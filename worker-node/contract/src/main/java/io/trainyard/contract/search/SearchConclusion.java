@@ -24,16 +24,6 @@ public record SearchConclusion(
     String sentence,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean changedData) {
 
-  /** A conclusion whose figures no change of the data has flattered. */
-  public SearchConclusion(
-      String outcome,
-      Ranking.Place winner,
-      Ranking.Place defaultRun,
-      String useRunId,
-      String sentence) {
-    this(outcome, winner, defaultRun, useRunId, sentence, null);
-  }
-
   /**
    * Concludes from a ranking of just these two runs. Being chosen among many flatters the winner,
    * so a lead that is not significant counts only if the test items confirm it, which had no part

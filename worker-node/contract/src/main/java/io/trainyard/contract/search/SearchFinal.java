@@ -25,7 +25,7 @@ public record SearchFinal(RunSpec defaultRun, @Nullable List<String> additions) 
     all.putAll(usual);
     var settings =
         new Hyperparameters(best.epochs(), best.batchSize(), best.learningRate(), best.seed(), all);
-    return new RunSpec(defaultRun.model(), defaultRun.dataset(), settings, null, List.of())
+    return RunSpec.of(defaultRun.model(), defaultRun.dataset(), settings, null, List.of())
         .derivedFrom(defaultRun)
         .withPredict(defaultRun.labelKind())
         .withNewerDataset(defaultRun.newerDataset());

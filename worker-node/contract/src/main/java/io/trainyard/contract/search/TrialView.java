@@ -39,44 +39,6 @@ public record TrialView(
     settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
   }
 
-  /** A trial with classes. */
-  public TrialView(
-      int number,
-      String runId,
-      RunState state,
-      String reason,
-      Map<String, Object> settings,
-      int epochs,
-      @Nullable Double validationAccuracy,
-      @Nullable Double testAccuracy,
-      @Nullable CodedReason codedReason) {
-    this(
-        number,
-        runId,
-        state,
-        reason,
-        settings,
-        epochs,
-        validationAccuracy,
-        testAccuracy,
-        codedReason,
-        null,
-        null);
-  }
-
-  /** A trial whose reason has no code. */
-  public TrialView(
-      int number,
-      String runId,
-      RunState state,
-      String reason,
-      Map<String, Object> settings,
-      int epochs,
-      @Nullable Double validationAccuracy,
-      @Nullable Double testAccuracy) {
-    this(number, runId, state, reason, settings, epochs, validationAccuracy, testAccuracy, null);
-  }
-
   public @Nullable Score validationScore() {
     return Score.of(validationAccuracy, validationError);
   }

@@ -19,9 +19,4 @@ public record MetricHistory(
   public MetricHistory {
     metrics = List.copyOf(metrics);
   }
-
-  /** A history without its end. */
-  public MetricHistory(String runId, int partition, List<Metric> metrics) {
-    this(runId, partition, metrics, null);
-  }
 }

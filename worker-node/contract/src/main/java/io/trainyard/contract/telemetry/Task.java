@@ -26,30 +26,4 @@ public record Task(
     long openedAt,
     @Nullable RunError failure,
     @Nullable Estimate earlier,
-    @Nullable Integer continuedEpoch) {
-
-  public Task(
-      String runId,
-      int attempt,
-      RunSpec spec,
-      String datasetId,
-      long openedAt,
-      @Nullable RunError failure,
-      @Nullable Estimate earlier) {
-    this(runId, attempt, spec, datasetId, openedAt, failure, earlier, null);
-  }
-
-  public Task(
-      String runId,
-      int attempt,
-      RunSpec spec,
-      String datasetId,
-      long openedAt,
-      @Nullable RunError failure) {
-    this(runId, attempt, spec, datasetId, openedAt, failure, null);
-  }
-
-  public Task(String runId, int attempt, RunSpec spec, String datasetId, long openedAt) {
-    this(runId, attempt, spec, datasetId, openedAt, null);
-  }
-}
+    @Nullable Integer continuedEpoch) {}

@@ -13,9 +13,4 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TokenView(
-    String id, String name, @Nullable String label, Instant createdAt, @Nullable Grant grant) {
-  /** A predict token. */
-  public TokenView(String id, String name, @Nullable String label, Instant createdAt) {
-    this(id, name, label, createdAt, null);
-  }
-}
+    String id, String name, @Nullable String label, Instant createdAt, @Nullable Grant grant) {}

@@ -13,7 +13,7 @@ class PicturePreparationFinderTest {
 
   @Test
   void storedPreparationCounts() {
-    assertThat(fit(new PicturePreparation(Fit.PAD), List.of(28, 28), DIGITS)).isEqualTo(Fit.PAD);
+    assertThat(fit(PicturePreparation.of(Fit.PAD), List.of(28, 28), DIGITS)).isEqualTo(Fit.PAD);
   }
 
   @Test

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 
 class ModelInputsTest {
   private static final PicturePreparation PICTURE =
-      new PicturePreparation(PicturePreparation.Fit.DRAWING);
+      PicturePreparation.of(PicturePreparation.Fit.DRAWING);
 
   @Test
   void keepsAReleasedKindInItsReleasedField() {
-    byte[] json = Json.bytes(new ModelInputs("r", List.of("a"), List.of(8), PICTURE));
+    byte[] json = Json.bytes(ModelInputs.of("r", List.of("a"), List.of(8), PICTURE));
 
     assertThat(new String(json, StandardCharsets.UTF_8))
         .contains("\"preparation\"")
@@ -37,6 +37,6 @@ class ModelInputsTest {
         """;
 
     assertThat(Json.read(json.getBytes(StandardCharsets.UTF_8), ModelInputs.class))
-        .isEqualTo(new ModelInputs("r", List.of("a"), List.of(8), null));
+        .isEqualTo(ModelInputs.of("r", List.of("a"), List.of(8), null));
   }
 }

@@ -44,7 +44,10 @@ class ClassAccuracyTest {
 
   private static List<ClassAccuracy> of(List<List<Integer>> confusion) {
     PhaseTimes times = new PhaseTimes(0, 0, 0, 0, 0);
-    RunResult result = new RunResult("m", 1, 1, 1, 1, 0, null, 0, 0, confusion, 1, times);
+    RunResult result =
+        new RunResult(
+            "m", 1, 1, 1, 1, 0, null, 0, 0, confusion, 1, times, null, null, null, null, null,
+            List.of(), null, List.of());
     return ClassAccuracy.of(result, List.of("cat", "dog"));
   }
 }

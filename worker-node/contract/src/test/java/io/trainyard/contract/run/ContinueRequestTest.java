@@ -25,7 +25,7 @@ class ContinueRequestTest {
   void theLastNetworkIsTheDefaultAndNotWritten(String json) throws IOException {
     ContinueRequest request = read(json);
 
-    assertThat(request).isEqualTo(new ContinueRequest(3));
+    assertThat(request).isEqualTo(new ContinueRequest(3, null));
     assertThat(request.startsFromBest()).isFalse();
     assertThat(Json.text(request)).isEqualTo("{\"epochs\":3}");
   }

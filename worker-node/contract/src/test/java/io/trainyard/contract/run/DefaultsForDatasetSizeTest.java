@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +38,7 @@ class DefaultsForDatasetSizeTest {
     long items = Long.parseLong(rows.replace("_", ""));
 
     assertThat(Hyperparameters.defaultsOf(ModelType.MLP, table(items)))
-        .isEqualTo(new Hyperparameters(epochs, batchSize, 0.001, 42));
+        .isEqualTo(Hyperparameters.of(epochs, batchSize, 0.001, 42));
   }
 
   @Test
@@ -60,7 +61,8 @@ class DefaultsForDatasetSizeTest {
 
   @Test
   void aRequestTakesOnlyItsMissingFieldsFromTheDefaults() {
-    TaskRequest request = new TaskRequest("t", null, 4, null, null, null, null, null, null);
+    TaskRequest request =
+        new TaskRequest("t", null, 4, null, null, null, null, null, null, Map.of());
 
     Hyperparameters settings = request.toSpec(ModelType.MLP, table(600)).hyperparameters();
 
@@ -138,6 +140,16 @@ class DefaultsForDatasetSizeTest {
         1,
         List.of(),
         kind,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

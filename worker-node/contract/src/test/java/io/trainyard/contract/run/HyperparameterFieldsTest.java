@@ -50,7 +50,7 @@ class HyperparameterFieldsTest {
   @Test
   void theListOfEncodersKeepsItApart() throws Exception {
     EncoderList list =
-        new EncoderList(
+        EncoderList.of(
             Stream.of(Encoder.values())
                 .map(encoder -> EncoderView.of(encoder, EncoderView.State.MISSING, 0, null))
                 .toList());

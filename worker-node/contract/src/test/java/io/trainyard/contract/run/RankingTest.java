@@ -69,6 +69,6 @@ class RankingTest {
     PhaseTimes times = new PhaseTimes(0, 1, 0, 0, 0);
     return new RunResult(
         "m", 1, 1, 9, 90, 0.1, null, 0, 0.2, confusion, 1, times, null, null, null, errors,
-        estimate, List.of());
+        estimate, List.of(), null, List.of());
   }
 }

@@ -49,6 +49,16 @@ class SuggestedHyperparametersTest {
         1,
         List.of(),
         kind,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 }

@@ -42,7 +42,7 @@ class EstimateTest {
       })
   void anErrorIsInTheUnitOfTheLabel(
       double value, double low, double high, double baseline, String figures, String guessing) {
-    assertThat(new Estimate("error", value, low, high, baseline, 100, null, null).sentence())
+    assertThat(Estimate.of("error", value, low, high, baseline, 100, null, null).sentence())
         .isEqualTo(
             "Expect to be off by about "
                 + figures
@@ -98,7 +98,7 @@ class EstimateTest {
 
   @Test
   void anUnknownMetricIsNotTakenForAnError() {
-    Estimate estimate = new Estimate("auc", 0.5, 0.4, 0.6, 0.1, 100, null, null);
+    Estimate estimate = Estimate.of("auc", 0.5, 0.4, 0.6, 0.1, 100, null, null);
 
     assertThatIllegalArgumentException().isThrownBy(estimate::score).withMessageContaining("auc");
   }

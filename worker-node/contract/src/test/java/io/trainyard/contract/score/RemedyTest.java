@@ -18,7 +18,7 @@ class RemedyTest {
     Remedy fresh = sent(Remedy.trainWith(Map.of("dataset", "9c1f", "encoder", "resnet18")));
 
     assertThat(longer.command("3f2a")).contains("trainyard continue 3f2a --epochs 10");
-    assertThat(longer.continueRequest()).contains(new ContinueRequest(10));
+    assertThat(longer.continueRequest()).contains(new ContinueRequest(10, null));
     assertThat(longer.cloneRequest()).isEmpty();
     assertThat(changed.command("3f2a"))
         .contains("trainyard clone 3f2a --set dropout=0.3 --set keep=best");

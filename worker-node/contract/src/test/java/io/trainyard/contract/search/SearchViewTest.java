@@ -50,6 +50,16 @@ class SearchViewTest {
         null,
         null,
         null,
-        List.of());
+        List.of(),
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        null);
   }
 }

@@ -156,7 +156,7 @@ final class CocoFile {
     }
     double[] polygon = entry.numbers("segmentation");
     return polygon.length > 0 && polygon.length < JsonFields.MAX_VALUES
-        ? new DrawnBox("", DrawnBox.around(polygon))
+        ? DrawnBox.ofObject("", DrawnBox.around(polygon))
         : box;
   }
 

@@ -81,6 +81,6 @@ final class CvatFile implements XmlElements.Visitor {
   }
 
   private void add(UnaryOperator<String> attributes, BoundingBox bounds) {
-    picture.ifPresent(own -> all.add(own, new DrawnBox(attributes.apply("label"), bounds)));
+    picture.ifPresent(own -> all.add(own, DrawnBox.ofObject(attributes.apply("label"), bounds)));
   }
 }

@@ -24,14 +24,14 @@ record DrawnBox(String name, BoundingBox numbers, @Nullable BoxForm form, Kind k
     STRETCHED
   }
 
-  DrawnBox(String name, BoundingBox bounds) {
-    this(name, bounds, null, Kind.OBJECT);
+  static DrawnBox ofObject(String name, BoundingBox bounds) {
+    return new DrawnBox(name, bounds, null, Kind.OBJECT);
   }
 
   /** Takes the first four numbers; with fewer, the box is unreadable. */
   static DrawnBox of(String name, BoxForm form, double... n) {
     return n.length < 4
-        ? new DrawnBox(name, new BoundingBox(Double.NaN, 0, 0, 0))
+        ? DrawnBox.ofObject(name, new BoundingBox(Double.NaN, 0, 0, 0))
         : new DrawnBox(name, new BoundingBox(n[0], n[1], n[2], n[3]), form, Kind.OBJECT);
   }
 

@@ -91,9 +91,9 @@ final class LabelStudioRegions {
             .collect(Collectors.joining());
     if (region.has("points")) {
       BoundingBox outline = DrawnBox.around(region.numbers("points"));
-      all.add(annotation, new DrawnBox(name, outline.mapped(PERCENT, BoundingBox.WHOLE)));
+      all.add(annotation, DrawnBox.ofObject(name, outline.mapped(PERCENT, BoundingBox.WHOLE)));
     } else if (region.has("height") || region.has("radiusX")) {
-      all.add(annotation, new DrawnBox(name, around(region, annotation)));
+      all.add(annotation, DrawnBox.ofObject(name, around(region, annotation)));
     } else {
       all.mark(annotation, name);
     }

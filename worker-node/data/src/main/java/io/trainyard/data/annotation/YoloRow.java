@@ -85,7 +85,7 @@ final class YoloRow {
     int length = rest.length - (tracked ? 1 : 0);
     return pose || length <= BOX + 1
         ? DrawnBox.of(name, BoxForm.CENTRE_AND_SIZE, rest)
-        : new DrawnBox(name, DrawnBox.around(Arrays.copyOf(rest, length - length % 2)));
+        : DrawnBox.ofObject(name, DrawnBox.around(Arrays.copyOf(rest, length - length % 2)));
   }
 
   /** Returns why the numbers of an object are no box in fractions. */

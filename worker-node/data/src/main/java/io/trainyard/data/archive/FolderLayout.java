@@ -173,6 +173,6 @@ public final class FolderLayout {
         className = Optional.of(name.strip());
       }
     }
-    return new SplitAndClass(split, className);
+    return SplitAndClass.of(split, className);
   }
 }

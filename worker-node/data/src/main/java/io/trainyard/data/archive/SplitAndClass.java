@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param group the same for files that must stay in one split; 0 for one that stands alone
  */
 public record SplitAndClass(Split split, Optional<String> className, long group) {
-  public SplitAndClass(Split split, Optional<String> className) {
-    this(split, className, 0);
+  public static SplitAndClass of(Split split, Optional<String> className) {
+    return new SplitAndClass(split, className, 0);
   }
 }

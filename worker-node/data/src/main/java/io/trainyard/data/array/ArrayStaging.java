@@ -69,7 +69,7 @@ final class ArrayStaging {
   private void add(LabelledArrays split, String name, Optional<String> label, RgbPixels pixels)
       throws IOException {
     if (label.isPresent()) {
-      staged.add(new SplitAndClass(split.split(), label), ItemOrigin.ofFile(name), pixels);
+      staged.add(SplitAndClass.of(split.split(), label), ItemOrigin.ofFile(name), pixels);
     } else {
       files
           .faults()

@@ -173,8 +173,7 @@ final class FileListings implements Closeable {
   }
 
   private void read(ArchivePath path, Path copy) throws IOException {
-    TableRows rows =
-        TableRows.openWith(new DatasetFile(copy, path.file()), folder, choice.column());
+    TableRows rows = TableRows.openWith(DatasetFile.of(copy, path.file()), folder, choice.column());
     FileListing table =
         CloseOnFailure.get(
             rows, () -> new FileListing(path, rows, kind, files, choice.tagSeparator()));

@@ -248,7 +248,7 @@ final class FilePlaces {
     SplitAndClass place =
         table != null
             ? table.place(file, byFolder)
-            : names != null ? new SplitAndClass(byFolder.split(), names.classOf(file)) : byFolder;
+            : names != null ? SplitAndClass.of(byFolder.split(), names.classOf(file)) : byFolder;
     return new SplitAndClass(place.split(), place.className(), groups.of(file, byFolder.split()));
   }
 

@@ -293,8 +293,8 @@ final class LabelTable {
         .filter(found -> tags.isPresent() || !found.value().isEmpty())
         .map(
             found ->
-                new SplitAndClass(
+                SplitAndClass.of(
                     open ? found.table().split().orElse(split) : split, Optional.of(found.value())))
-        .orElse(new SplitAndClass(split, Optional.empty()));
+        .orElse(SplitAndClass.of(split, Optional.empty()));
   }
 }

@@ -121,7 +121,7 @@ public final class NewFiles {
   private static Item item(UntrustedZipFile zip, ZipEntry entry, UnpackedSizeLimit limit)
       throws IOException {
     try (InputStream in = zip.open(entry)) {
-      return new Item.Picture(limit.unpack(in, entry.getSize(), false), Invert.AUTO, Fit.AUTO);
+      return Item.Picture.of(limit.unpack(in, entry.getSize(), false), Invert.AUTO, Fit.AUTO);
     } catch (UnreadablePictureException | ZipException | EOFException e) {
       throw new TrainyardException(
           ErrorCode.INVALID_ITEM, "The file cannot be unpacked: " + e.getMessage() + ".", e);
@@ -141,7 +141,7 @@ public final class NewFiles {
             .anyMatch(classes::contains);
     sink.begin(
         labelled ? joined(own, List.of("label")) : own,
-        labelled ? new ItemSink.LabelColumn("label", own.size()) : null);
+        labelled ? new ItemSink.LabelColumn("label", own.size(), null) : null);
     for (var file : files.entrySet()) {
       List<String> label =
           labelled ? List.of(layout.find(file.getKey()).className().orElse("")) : List.of();
@@ -161,7 +161,7 @@ public final class NewFiles {
     FileNames names = new FileNames(files.size());
     files
         .keySet()
-        .forEach(path -> names.add(path, new SplitAndClass(Split.TEST, Optional.empty()), kind));
+        .forEach(path -> names.add(path, SplitAndClass.of(Split.TEST, Optional.empty()), kind));
     try (FileListings tables = FileListings.open(zip, scratch, kind, names, LabelChoice.DETECTED)) {
       // Saved predictions list the files, too.
       List<FileListing> all =
@@ -209,7 +209,7 @@ public final class NewFiles {
     return rows.tables().stream()
         .flatMap(table -> trueClasses(table).stream())
         .findFirst()
-        .map(column -> new ItemSink.LabelColumn(column.column(), rows.find(column.column())))
+        .map(column -> new ItemSink.LabelColumn(column.column(), rows.find(column.column()), null))
         .orElse(null);
   }
 

@@ -38,7 +38,7 @@ record CleanRows(Observations rows, RowOrder order, List<DataWarning> warnings) 
   private static List<DataWarning> dropStrays(
       Observations rows, boolean dates, KnownHistory known) {
     IntPredicate stray = StrayTimes.of(rows, dates, known);
-    TimeStep unit = new TimeStep(dates ? TimeStep.Unit.SECOND : TimeStep.Unit.NUMBER, 1, 0, 1);
+    TimeStep unit = TimeStep.of(dates ? TimeStep.Unit.SECOND : TimeStep.Unit.NUMBER, 1, 0, 1);
     List<String> named =
         IntStream.range(0, rows.rows())
             .filter(stray)

@@ -40,7 +40,7 @@ record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, Li
         examples,
         Optional.empty(),
         Optional.empty(),
-        new ClassCounts(
+        ClassCounts.of(
             List.of(forecast.source().label()),
             new long[] {examples.items() - tested},
             new long[] {tested}),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The history that a model has before it reads a newer table. Training uses {@link #NONE}. */
 final class KnownHistory {
   static final KnownHistory NONE =
-      new KnownHistory(List.of(), new TimeStep(TimeStep.Unit.NUMBER, 1, 0, 1), null);
+      new KnownHistory(List.of(), TimeStep.of(TimeStep.Unit.NUMBER, 1, 0, 1), null);
 
   /** Rows are missing between two files if so many empty steps are less likely than this. */
   private static final double CHANCE = 0.05;

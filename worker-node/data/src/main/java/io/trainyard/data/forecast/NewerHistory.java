@@ -101,10 +101,10 @@ public record NewerHistory(List<Series> series, List<String> notes) {
   private static SeriesReading readingOf(ForecastSource source) {
     Combine combine = source.sums() ? Combine.SUM : Combine.MEAN;
     Missing missing = source.sums() ? Missing.ZERO : Missing.UNKNOWN;
-    ReadingOptions asked = new ReadingOptions(null, combine, missing, null, true);
+    ReadingOptions asked = new ReadingOptions(null, combine, missing, null, true, null);
     return Objects.requireNonNullElse(
         source.reading(),
-        new SeriesReading(asked, combine, missing, source.sums(), null, null, null));
+        new SeriesReading(asked, combine, missing, source.sums(), null, null, null, null, null));
   }
 
   /** If the rows continue the history, a partial period needs more rows, not an option. */

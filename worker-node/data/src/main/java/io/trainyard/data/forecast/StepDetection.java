@@ -73,7 +73,7 @@ record StepDetection(List<double[]> times) {
     long usual = days[days.length / 2];
     int day = usual >= 30 ? TimeStep.LAST_DAY : (int) usual;
     int count = commonCount(distances(Unit.MONTH));
-    return new TimeStep(Unit.MONTH, count, anchor(Unit.MONTH, count), day);
+    return TimeStep.of(Unit.MONTH, count, anchor(Unit.MONTH, count), day);
   }
 
   private TimeStep ofSeconds(long[] seconds) {
@@ -85,7 +85,7 @@ record StepDetection(List<double[]> times) {
     return ROUND_STEPS.stream()
         .filter(step -> share(seconds, gap -> Math.abs(gap - step) <= step / 5) > MAJORITY)
         .findFirst()
-        .map(step -> new TimeStep(Unit.SECOND, step, 0, 1))
+        .map(step -> TimeStep.of(Unit.SECOND, step, 0, 1))
         .orElseGet(this::ofEvents);
   }
 
@@ -101,9 +101,9 @@ record StepDetection(List<double[]> times) {
     TimeStep wanted =
         switch (every) {
           case HOUR -> new TimeStep(Unit.SECOND, HOUR, 0, 1, true);
-          case DAY -> new TimeStep(Unit.DAY, 1, 0, 1);
+          case DAY -> TimeStep.of(Unit.DAY, 1, 0, 1);
           case WEEK -> new TimeStep(Unit.DAY, 7, FIRST_MONDAY, 1, true);
-          case MONTH -> new TimeStep(Unit.MONTH, 1, 0, 1);
+          case MONTH -> TimeStep.of(Unit.MONTH, 1, 0, 1);
           case QUARTER -> new TimeStep(Unit.MONTH, 3, 0, 1, true);
         };
     if (own.timeAt(0).isEmpty()
@@ -117,7 +117,7 @@ record StepDetection(List<double[]> times) {
   }
 
   private TimeStep step(Unit unit, int count) {
-    return new TimeStep(unit, count, anchor(unit, count), 1);
+    return TimeStep.of(unit, count, anchor(unit, count), 1);
   }
 
   /** The latest time that lies on the steps; the last row may be of a week that has not ended. */

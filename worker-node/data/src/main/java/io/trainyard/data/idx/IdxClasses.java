@@ -42,7 +42,7 @@ record IdxClasses(
         .ifPresent(warnings::add);
     note(ImportNote.LABELS_UNUSED, untrained, label -> tested.applyAsLong(label) == 0)
         .ifPresent(warnings::add);
-    return new IdxClasses(new ClassCounts(names, ofTraining, ofTest), first, emnist, warnings);
+    return new IdxClasses(ClassCounts.of(names, ofTraining, ofTest), first, emnist, warnings);
   }
 
   private static void requireTwoLabels(IdxLabels training) {

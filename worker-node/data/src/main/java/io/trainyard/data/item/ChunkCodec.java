@@ -16,8 +16,9 @@ import java.util.PrimitiveIterator;
 public record ChunkCodec(
     ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels, int chunkBytes) {
 
-  public ChunkCodec(ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels) {
-    this(shape, format, texts, labels, ChunkSize.MAX_BYTES);
+  public static ChunkCodec of(
+      ItemShape shape, NumberFormat format, TextSlots texts, LabelCodec labels) {
+    return new ChunkCodec(shape, format, texts, labels, ChunkSize.MAX_BYTES);
   }
 
   public ChunkCodec {

@@ -19,18 +19,14 @@ public sealed interface Item {
    *
    * @param lists in how many lists of equal length they were sent; 0 if they were not nested
    */
-  record Values(List<@Nullable Object> values, int lists) implements Item {
-    public Values(List<@Nullable Object> values) {
-      this(values, 0);
-    }
-  }
+  record Values(List<@Nullable Object> values, int lists) implements Item {}
 
   record Row(Map<String, @Nullable Object> cells) implements Item {}
 
   /** A picture file that is converted to an item. A large one stays on disk until then. */
   record Picture(long bytes, Supplier<byte[]> content, Invert invert, Fit fit) implements Item {
-    public Picture(byte[] file, Invert invert, Fit fit) {
-      this(file.length, () -> file, invert, fit);
+    public static Picture of(byte[] file, Invert invert, Fit fit) {
+      return new Picture(file.length, () -> file, invert, fit);
     }
 
     /** Reads the file. Throws INVALID_ITEM if it has more than {@code maxBytes}. */
@@ -45,6 +41,6 @@ public sealed interface Item {
 
   static Item of(ItemRequest request) {
     Map<String, @Nullable Object> row = request.row();
-    return row == null ? new Values(Objects.requireNonNull(request.item())) : new Row(row);
+    return row == null ? new Values(Objects.requireNonNull(request.item()), 0) : new Row(row);
   }
 }

@@ -12,11 +12,7 @@ public interface ItemSink {
    *
    * @param numbers reads them as their file writes them; null unless they are numbers in a table
    */
-  record LabelColumn(String name, int index, @Nullable ToDoubleFunction<String> numbers) {
-    public LabelColumn(String name, int index) {
-      this(name, index, null);
-    }
-  }
+  record LabelColumn(String name, int index, @Nullable ToDoubleFunction<String> numbers) {}
 
   /** Converts an item. May throw a TrainyardException about this single item. */
   @FunctionalInterface

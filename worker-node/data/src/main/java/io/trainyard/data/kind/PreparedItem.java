@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record PreparedItem(
     ItemContent content, @Nullable PictureUse picture, List<String> notes, @Nullable String doubt) {
-  public PreparedItem(ItemContent content, @Nullable PictureUse picture, List<String> notes) {
-    this(content, picture, notes, null);
-  }
 
   public List<String> notes(boolean unfamiliar) {
     return unfamiliar && doubt != null

@@ -42,7 +42,7 @@ final class BitDepthChoice {
 
   private static int brightestOf(PendingPicture picture)
       throws IOException, UnreadablePictureException {
-    PicturePreparation plain = new PicturePreparation(PictureStaging.FIT);
+    PicturePreparation plain = PicturePreparation.of(PictureStaging.FIT);
     // Converters spread the values of HEIC and AVIF files themselves.
     return PictureMemory.withFile(
         picture.bytes(),

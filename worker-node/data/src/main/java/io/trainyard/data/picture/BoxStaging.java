@@ -113,8 +113,7 @@ final class BoxStaging {
     for (AnnotatedArchive.Picture own : pictures) {
       ArchivePath path =
           test ? ArchivePath.parse(zip.file().name() + "/" + own.path().whole()) : own.path();
-      SplitAndClass place =
-          new SplitAndClass(test ? Split.TEST : own.split(), Optional.of("boxes"));
+      SplitAndClass place = SplitAndClass.of(test ? Split.TEST : own.split(), Optional.of("boxes"));
       all.add(
           new Annotated(
               new PictureArchive.Picture(path, place, zip, own.entry(), limit, new AtomicBoolean()),

@@ -33,7 +33,7 @@ public final class DrawingDetection {
     if (known || items.itemShape().pictureChannels() == 0 || items.format() != NumberFormat.BYTE) {
       return null;
     }
-    return new PicturePreparation(areDrawings(items) ? Fit.DRAWING : Fit.PAD);
+    return PicturePreparation.of(areDrawings(items) ? Fit.DRAWING : Fit.PAD);
   }
 
   /** Returns whether nearly all items are light ink on a dark background. */

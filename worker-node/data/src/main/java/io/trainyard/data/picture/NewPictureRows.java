@@ -53,7 +53,7 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
           filled.gaps() == 0
               ? List.of()
               : List.of("Missing pixels were filled with black: " + filled.gaps() + ".");
-      return new PreparedItem(preparer.content(filled.picture()), null, notes);
+      return new PreparedItem(preparer.content(filled.picture()), null, notes, null);
     } catch (UnreadablePictureException e) {
       throw new InvalidPictureException(e);
     }
@@ -89,7 +89,7 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
 
   private static Item item(PendingPicture file) throws IOException {
     try {
-      return new Item.Picture(file.unpack(), PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
+      return Item.Picture.of(file.unpack(), PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
     } catch (UnreadablePictureException e) {
       throw new InvalidPictureException(e);
     }
@@ -157,7 +157,7 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
                         name ->
                             header ? ColumnsBesidePictures.hasLabelName(name) : others.size() == 1)
                     .findFirst())
-        .map(name -> new ItemSink.LabelColumn(name, names.indexOf(name)))
+        .map(name -> new ItemSink.LabelColumn(name, names.indexOf(name), null))
         .orElse(null);
   }
 }

@@ -55,12 +55,13 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
       item[i] = (byte) ~whole.item()[i];
     }
     return new PredictionItem(
-        item, new PictureUse(whole.use().width(), whole.use().height(), true, false));
+        item, new PictureUse(whole.use().width(), whole.use().height(), true, false, null, null));
   }
 
   private <T> T decode(byte[] file, PicturePreparation.Fit as, Function<DecodedPicture, T> reduce)
       throws UnreadablePictureException {
-    PicturePreparation decoding = new PicturePreparation(as, trained.white());
+    PicturePreparation decoding =
+        new PicturePreparation(as, trained.white(), null, null, null, null, null);
     return PictureDecoder.decode(file, decoding, PictureDecoder.HeaderCheck.NONE, reduce);
   }
 
@@ -137,6 +138,6 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
   }
 
   private static PictureUse use(DecodedPicture picture, boolean inverted) {
-    return new PictureUse(picture.width(), picture.height(), inverted, false);
+    return new PictureUse(picture.width(), picture.height(), inverted, false, null, null);
   }
 }

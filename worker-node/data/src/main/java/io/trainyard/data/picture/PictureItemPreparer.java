@@ -92,7 +92,7 @@ record PictureItemPreparer(
         .trained()
         .asRow(values)
         .flatMap(rows()::prepare)
-        .orElseGet(() -> new PreparedItem(content(bytes(values)), null, List.of()));
+        .orElseGet(() -> new PreparedItem(content(bytes(values)), null, List.of(), null));
   }
 
   @Override

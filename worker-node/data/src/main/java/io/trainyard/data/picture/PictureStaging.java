@@ -89,7 +89,7 @@ final class PictureStaging {
   }
 
   PicturePreparation preparation() {
-    return new PicturePreparation(FIT, white);
+    return new PicturePreparation(FIT, white, null, null, null, null, null);
   }
 
   /** A picture in the size of the items. */
@@ -185,7 +185,13 @@ final class PictureStaging {
         PicturePreparationFinder.of(null, items.itemShape().dimensions(), files.classes());
     boolean drawings = derived.fit() == Fit.DRAWING && lightOnDark && scaled == 0 && !coloured;
     return new PicturePreparation(
-        drawings ? Fit.DRAWING : FIT, white, files.numberLabel(), files.tagLabel());
+        drawings ? Fit.DRAWING : FIT,
+        white,
+        files.numberLabel(),
+        files.tagLabel(),
+        null,
+        null,
+        null);
   }
 
   /** Stores one channel of pictures that were staged in colour but are all grey. */

@@ -34,6 +34,6 @@ public final class RawPictures {
 
   /** The pixels as a picture for a prediction, which is then prepared like any other. */
   public static Item asItem(RgbPixels pixels) throws IOException {
-    return new Item.Picture(ItemPng.encode(pixels), PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
+    return Item.Picture.of(ItemPng.encode(pixels), PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
   }
 }

@@ -35,6 +35,7 @@ public record ColumnRoles(
             .min(Comparator.comparing(RoleNames::isIndividual))
             .orElse(null),
         times.isEmpty() ? null : times.get(0).name(),
+        null,
         null);
   }
 

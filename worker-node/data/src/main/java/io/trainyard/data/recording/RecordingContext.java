@@ -39,7 +39,7 @@ public record RecordingContext(
 
   static RecordingContext of(
       UploadOptions options, Path folder, @Nullable SeriesPreparation model, List<String> classes) {
-    SplitAndClass nothing = new SplitAndClass(Split.TRAINING, Optional.empty());
+    SplitAndClass nothing = SplitAndClass.of(Split.TRAINING, Optional.empty());
     List<String> sensors = model == null ? List.of() : model.source().joinedSensors();
     return new RecordingContext(options, folder, model, classes, sensors, nothing, false);
   }
@@ -81,19 +81,13 @@ public record RecordingContext(
   }
 
   RecordingContext tested() {
-    return in(new SplitAndClass(Split.TEST, Optional.empty()), false);
+    return in(SplitAndClass.of(Split.TEST, Optional.empty()), false);
   }
 
   public RecordingContext in(SplitAndClass inner, boolean many) {
     Split split = place.split() == Split.TEST ? place.split() : inner.split();
     return new RecordingContext(
-        options,
-        folder,
-        model,
-        classes,
-        sensors,
-        new SplitAndClass(split, inner.className()),
-        many);
+        options, folder, model, classes, sensors, SplitAndClass.of(split, inner.className()), many);
   }
 
   boolean needsLabels() {

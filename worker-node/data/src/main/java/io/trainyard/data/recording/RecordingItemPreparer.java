@@ -28,7 +28,7 @@ public final class RecordingItemPreparer implements ItemPreparer {
   }
 
   private static PreparedItem prepare(NewRecordings.Found recording) {
-    return new PreparedItem(ItemContent.of(recording.item().get()), null, recording.notes());
+    return new PreparedItem(ItemContent.of(recording.item().get()), null, recording.notes(), null);
   }
 
   @Override
@@ -74,7 +74,7 @@ public final class RecordingItemPreparer implements ItemPreparer {
   public List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)
       throws IOException {
     List<String> columns = NewRecordings.Found.COLUMNS;
-    sink.begin(columns, new ItemSink.LabelColumn("label", columns.size() - 1));
+    sink.begin(columns, new ItemSink.LabelColumn("label", columns.size() - 1, null));
     recordings.read(
         file,
         classes,

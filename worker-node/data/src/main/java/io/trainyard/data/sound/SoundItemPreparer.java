@@ -140,7 +140,7 @@ final class SoundItemPreparer implements ItemPreparer {
 
   @Override
   public HeardClip heard(byte[] file) {
-    Loudest loudest = loudest(new Item.Picture(file, Invert.AUTO, Fit.AUTO));
+    Loudest loudest = loudest(Item.Picture.of(file, Invert.AUTO, Fit.AUTO));
     float[] samples = loudest.item().content().numbers();
     byte[] wav = PlainWav.of(Arrays.copyOf(samples, SoundPreparation.length(samples)));
     return new HeardClip(
@@ -168,7 +168,7 @@ final class SoundItemPreparer implements ItemPreparer {
       all.add(ImportNote.CLIP_SILENT.sentence());
     }
     return new PreparedItem(
-        ItemContent.of(Arrays.copyOf(window.samples(), sound.samples())), null, all);
+        ItemContent.of(Arrays.copyOf(window.samples(), sound.samples())), null, all, null);
   }
 
   @Override

@@ -51,8 +51,9 @@ public record SplitChoice(StagedPool pool, HoldOut holdOut) {
 
   /** Splits more than {@link #MAX_COMPARED} items with two bits for each, ignoring groups. */
   public SplitAssignment oneByOne() {
-    HoldOut test = new HoldOut(pool.hasTest() ? 0 : testShare(), holdOut.seed());
-    HoldOut validation = new HoldOut(pool.hasValidation() ? 0 : VALIDATION_SHARE, ~holdOut.seed());
+    HoldOut test = new HoldOut(pool.hasTest() ? 0 : testShare(), holdOut.seed(), null);
+    HoldOut validation =
+        new HoldOut(pool.hasValidation() ? 0 : VALIDATION_SHARE, ~holdOut.seed(), null);
     long[] seen = new long[pool.classes().size()];
     long[] untested = new long[seen.length];
     return SplitAssignment.of(

@@ -27,8 +27,8 @@ public record ClassCounts(List<String> names, long[] training, long[] test, long
   }
 
   /** Takes the numbers of training and test items of each class, in the order of the names. */
-  public ClassCounts(List<String> names, long[] training, long[] test) {
-    this(names, training, test, Arrays.stream(test).sum());
+  public static ClassCounts of(List<String> names, long[] training, long[] test) {
+    return new ClassCounts(names, training, test, Arrays.stream(test).sum());
   }
 
   public List<ClassCount> counts() {

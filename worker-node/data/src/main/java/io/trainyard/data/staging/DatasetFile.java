@@ -13,8 +13,8 @@ import java.util.Set;
  *     are not read
  */
 public record DatasetFile(Path path, String name, Set<String> labelLists) {
-  public DatasetFile(Path path, String name) {
-    this(path, name, Set.of());
+  public static DatasetFile of(Path path, String name) {
+    return new DatasetFile(path, name, Set.of());
   }
 
   public DatasetFile withLabelLists(Set<String> columns) {

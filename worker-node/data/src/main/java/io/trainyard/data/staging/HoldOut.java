@@ -13,11 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind null to keep equal items and groups together
  */
 public record HoldOut(double share, long seed, @Nullable SplitKind kind) {
-  public static final HoldOut NONE = new HoldOut(0, 0);
-
-  public HoldOut(double share, long seed) {
-    this(share, seed, null);
-  }
+  public static final HoldOut NONE = new HoldOut(0, 0, null);
 
   public static HoldOut of(UploadOptions options) {
     return new HoldOut(

@@ -117,7 +117,7 @@ public final class ItemStaging implements Closeable {
     long[] training = file(Split.TRAINING).counts(positions);
     long[] validation = file(Split.VALIDATION).counts(positions);
     Arrays.setAll(training, i -> training[i] + validation[i]);
-    return new ClassCounts(classes.sortedNames(), training, file(Split.TEST).counts(positions));
+    return ClassCounts.of(classes.sortedNames(), training, file(Split.TEST).counts(positions));
   }
 
   @Override

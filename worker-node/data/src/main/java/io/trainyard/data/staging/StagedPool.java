@@ -102,7 +102,7 @@ public record StagedPool(
       boolean tested = item < unsplit() ? splits.splitOf(item) == Split.TEST : item >= firstTest();
       (tested ? test : training)[label(item)]++;
     }
-    return new ClassCounts(classes, training, test);
+    return ClassCounts.of(classes, training, test);
   }
 
   private int items(int part) {

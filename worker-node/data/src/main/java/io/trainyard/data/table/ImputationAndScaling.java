@@ -132,14 +132,14 @@ final class ImputationAndScaling {
     NumberInput input =
         new NumberInput(
             column.name(),
-            syntax,
-            // An export to ONNX knows only the fill.
+            syntax, // An export to ONNX knows only the fill.
             column.zeros() == ZeroCells.GAPS ? 0 : median(i),
             means[i],
             deviation > 0 ? deviation : 1,
             column.gapNumbers().stream().map(number -> ValueText.of(number, null)).toList(),
             withUnit(i, syntax, example),
-            derived(i));
+            derived(i),
+            null);
     // Most columns need no entry, so their datasets keep their ids and their format.
     return Dashes.zerosOf(input) == column.zeros() ? input : input.withZeros(column.zeros());
   }

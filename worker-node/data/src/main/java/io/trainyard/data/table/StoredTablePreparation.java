@@ -17,7 +17,7 @@ public final class StoredTablePreparation {
         features.stream().<InputColumn>map(StoredTablePreparation::toInput).toList();
     List<String> names = features.stream().map(Feature::name).toList();
     boolean header = !names.stream().allMatch(name -> name.matches("\\d+"));
-    return new TablePreparation(inputs, names, header, null);
+    return new TablePreparation(inputs, names, header, null, null, List.of(), null, null, null);
   }
 
   private static InputColumn.NumberInput toInput(Feature feature) {
@@ -28,6 +28,8 @@ public final class StoredTablePreparation {
         feature.mean(),
         feature.deviation(),
         List.of(),
-        ValueText.of(feature.mean(), NumericColumnFormat.DECIMAL_POINT));
+        ValueText.of(feature.mean(), NumericColumnFormat.DECIMAL_POINT),
+        List.of(),
+        null);
   }
 }

@@ -54,7 +54,7 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
         values.set(lengthAt, Integer.toString(text.codePointCount(0, text.length())));
       }
     }
-    return new ItemSample(label, null, values, byColumn);
+    return new ItemSample(label, null, values, byColumn, null, null, null, null, null, null);
   }
 
   @Override

@@ -96,7 +96,7 @@ abstract class AnnotatedFixture {
   DatasetFile archive() throws IOException {
     PictureArchiveBuilder zip = new PictureArchiveBuilder();
     files.forEach(zip::add);
-    return new DatasetFile(
+    return DatasetFile.of(
         Files.write(Files.createTempFile(folder, "export", ".zip"), zip.zip()), "export.zip");
   }
 

@@ -98,7 +98,7 @@ abstract class ArrayFixture {
         out.write(entry.getValue());
       }
     }
-    return new DatasetFile(file, name);
+    return DatasetFile.of(file, name);
   }
 
   ParsedDataset read(Map<String, byte[]> arrays) throws IOException {

@@ -87,7 +87,7 @@ abstract class ExportFixture {
         out.write(file.getValue());
       }
     }
-    return new DatasetFile(zip, "export.zip");
+    return DatasetFile.of(zip, "export.zip");
   }
 
   /** Takes options such as label=rust. */

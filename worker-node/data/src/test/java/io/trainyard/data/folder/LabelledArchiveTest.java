@@ -71,7 +71,7 @@ class LabelledArchiveTest {
       out.write(table.getBytes(UTF_8));
     }
     try (LabelledArchive archive =
-        LabelledArchive.open(new DatasetFile(zip, "films.zip"), FILMS, folder, null, choice)) {
+        LabelledArchive.open(DatasetFile.of(zip, "films.zip"), FILMS, folder, null, choice)) {
       return archive.forEach(
           (path, place, entry) -> labels.add(path + "=" + place.className().orElseThrow()));
     }

@@ -85,7 +85,7 @@ class LabellingToolsTest extends ExportFixture {
         DataKinds.read(
             new Upload(
                 Upload.SentAs.TABLE,
-                new DatasetFile(table, "project-3.csv"),
+                DatasetFile.of(table, "project-3.csv"),
                 Optional.empty(),
                 UploadOptions.NONE,
                 folder,

@@ -59,7 +59,7 @@ class NewFilesTest extends ExportFixture implements ItemSink {
             table("list.csv", "file,class", 4, i -> "n" + (3 - i) + ".wav," + CLASSES.get(i % 3)));
 
     assertThat(rows).hasSize(5).startsWith("file,class,from,to", "n3.wav,healthy,0,0.25");
-    assertThat(label).isEqualTo(new LabelColumn("class", 1));
+    assertThat(label).isEqualTo(new LabelColumn("class", 1, null));
   }
 
   @Test
@@ -148,7 +148,7 @@ class NewFilesTest extends ExportFixture implements ItemSink {
             "n1.png,,rust,later/list.csv,later/n1.png",
             "n3.png,,rust,later/list.csv,: No file has this name.",
             "new/n3.png,,,,new/n3.png");
-    assertThat(label).isEqualTo(new LabelColumn("class", 2));
+    assertThat(label).isEqualTo(new LabelColumn("class", 2, null));
   }
 
   private void ragged() {

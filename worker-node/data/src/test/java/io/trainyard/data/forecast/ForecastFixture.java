@@ -37,8 +37,7 @@ public abstract class ForecastFixture {
   }
 
   public DatasetFile file(String text) throws IOException {
-    return new DatasetFile(
-        Files.writeString(Files.createTempFile(folder, "in", ""), text), "a.csv");
+    return DatasetFile.of(Files.writeString(Files.createTempFile(folder, "in", ""), text), "a.csv");
   }
 
   /** The caller closes it, unless it is a forecast, which has no files. */

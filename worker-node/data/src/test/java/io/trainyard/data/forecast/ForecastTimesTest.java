@@ -208,7 +208,7 @@ class ForecastTimesTest extends ForecastFixture {
     for (int round = 0; round < 2000; round++) {
       TimeStep.Unit unit = units.get(random.nextInt(units.size()));
       long anchor = TimeStep.unitsOf(unit, random.nextInt());
-      TimeStep step = new TimeStep(unit, 1 + random.nextInt(12), anchor, 1 + random.nextInt(31));
+      TimeStep step = TimeStep.of(unit, 1 + random.nextInt(12), anchor, 1 + random.nextInt(31));
       long index = random.nextInt(1000) - 500L;
 
       double time = TimeCells.parser(NumericColumnFormat.DATE_YEAR_FIRST).parse(step.text(index));

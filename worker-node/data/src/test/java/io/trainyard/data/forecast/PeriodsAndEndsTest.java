@@ -131,7 +131,15 @@ class PeriodsAndEndsTest extends ReadingFixture {
     ForecastPreparation released =
         new ForecastPreparation(
             new ForecastSource(
-                "time", List.of(), source.timeFormat(), List.of(), "amount", true, List.of()),
+                "time",
+                List.of(),
+                source.timeFormat(),
+                List.of(),
+                "amount",
+                true,
+                List.of(),
+                null,
+                Map.of()),
             now.step(),
             now.horizon(),
             now.cutoff(),

@@ -144,7 +144,8 @@ class ReadingRulesTest extends ReadingFixture {
         .isEqualTo("Die Summe von total_price für jeden Tag; sonntags ist geschlossen.");
     assertThat(preview.chosen())
         .isEqualTo(
-            new ReadingOptions(ReadingOptions.Every.DAY, Combine.SUM, Missing.ZERO, null, null));
+            new ReadingOptions(
+                ReadingOptions.Every.DAY, Combine.SUM, Missing.ZERO, null, null, null));
     assertThat(preview.samples().get(0).values().subList(5, 8)).containsExactly(80.0, 0.0, 80.0);
   }
 

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SpecialDaysTest {
-  private static final TimeStep DAYS = new TimeStep(TimeStep.Unit.DAY, 1, 0, 1);
+  private static final TimeStep DAYS = TimeStep.of(TimeStep.Unit.DAY, 1, 0, 1);
   private static final LocalDate END = LocalDate.of(2025, 12, 1);
   private static final List<LocalDate> EASTER_MONDAYS =
       List.of(LocalDate.of(2024, 4, 1), LocalDate.of(2025, 4, 21), LocalDate.of(2026, 4, 6));
 
   private static ForecastSource source(@Nullable String holidays, ForecastSource.Input... inputs) {
-    ReadingOptions asked = new ReadingOptions(null, null, null, holidays, null);
+    ReadingOptions asked = new ReadingOptions(null, null, null, holidays, null, null);
     return new ForecastSource(
         "day",
         List.of(),
@@ -45,6 +45,8 @@ class SpecialDaysTest {
             ReadingOptions.Combine.SUM,
             ReadingOptions.Missing.UNKNOWN,
             false,
+            null,
+            null,
             null,
             null,
             null),
@@ -174,7 +176,7 @@ class SpecialDaysTest {
 
   @Test
   void theHoursOfAHolidayShareItsFactor() {
-    TimeStep hours = new TimeStep(TimeStep.Unit.SECOND, 3600, 0, 1);
+    TimeStep hours = TimeStep.of(TimeStep.Unit.SECOND, 3600, 0, 1);
     Series days = shop(120, 8, day -> day.equals(LocalDate.of(2025, 10, 3)) ? 0.3 : 1);
     float[] values = new float[24 * days.length()];
     for (int i = 0; i < values.length; i++) {
@@ -199,7 +201,9 @@ class SpecialDaysTest {
             List.of(),
             "sales",
             false,
-            List.of());
+            List.of(),
+            null,
+            Map.of());
 
     assertThat(
             factor(shop(5 * 365, 1, SpecialDaysTest::christmas), released, END.withDayOfMonth(25)))
@@ -208,7 +212,7 @@ class SpecialDaysTest {
 
   @Test
   void holidaysThatCannotBeUsedAreRefused() {
-    TimeStep weeks = new TimeStep(TimeStep.Unit.DAY, 7, 0, 1);
+    TimeStep weeks = TimeStep.of(TimeStep.Unit.DAY, 7, 0, 1);
 
     for (String wrong : List.of("GERMANY", "XX", "-", "")) {
       assertThatThrownBy(() -> SpecialDays.checkHolidays(source(wrong), DAYS))

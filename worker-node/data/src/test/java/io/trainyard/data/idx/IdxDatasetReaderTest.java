@@ -30,7 +30,7 @@ class IdxDatasetReaderTest {
 
   @Test
   void holdsOutAShareOfTheItems() throws IOException {
-    try (ParsedDataset dataset = read(new HoldOut(0.5, 3))) {
+    try (ParsedDataset dataset = read(new HoldOut(0.5, 3, null))) {
       long test = dataset.test().orElseThrow().items();
       assertThat(test).isBetween(1L, 7L);
       assertThat(dataset.training().items()).isEqualTo(8 - test);

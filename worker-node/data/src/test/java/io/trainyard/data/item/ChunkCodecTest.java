@@ -40,7 +40,7 @@ class ChunkCodecTest {
   @Test
   void mnistChunksHaveAtMostFiveMillionBytes() {
     ChunkCodec mnist =
-        new ChunkCodec(
+        ChunkCodec.of(
             ItemShape.of(28, 28), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(10));
 
     assertThat(mnist.itemsPerChunk()).isEqualTo(6361);
@@ -66,7 +66,7 @@ class ChunkCodecTest {
   @Test
   void doesNotScaleFloats() throws IOException {
     ChunkCodec floats =
-        new ChunkCodec(
+        ChunkCodec.of(
             ItemShape.of(2), NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(3));
     java.nio.ByteBuffer raw = java.nio.ByteBuffer.allocate(20);
     raw.putShort((short) 1).putFloat(-1.5f).putFloat(2e20f);

@@ -24,7 +24,7 @@ final class DatasetMemoryBenchmark {
   private static final int BATCH = 128;
   private static final ItemShape SHAPE = ItemShape.of(28, 28);
   private static final ChunkCodec CODEC =
-      new ChunkCodec(SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(10));
+      ChunkCodec.of(SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(10));
 
   private final AtomicLong peakBytes = new AtomicLong();
   private final AtomicLong collectingNanos = new AtomicLong();

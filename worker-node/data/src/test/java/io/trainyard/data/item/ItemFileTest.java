@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ItemFileTest {
   private static final ChunkCodec CODEC =
-      new ChunkCodec(
+      ChunkCodec.of(
           ItemShape.of(1), NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(3));
   @TempDir Path folder;
 

@@ -84,6 +84,6 @@ class LabelCodecTest {
   }
 
   private static ChunkCodec codec(LabelCodec labels) {
-    return new ChunkCodec(ItemShape.of(1), NumberFormat.FLOAT, TextSlots.NONE, labels);
+    return ChunkCodec.of(ItemShape.of(1), NumberFormat.FLOAT, TextSlots.NONE, labels);
   }
 }

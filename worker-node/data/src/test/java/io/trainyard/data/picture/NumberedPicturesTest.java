@@ -47,7 +47,7 @@ class NumberedPicturesTest {
         .read(
             new Upload(
                 Upload.SentAs.ARCHIVE,
-                new DatasetFile(archive.write(folder.resolve("a.zip")), "a.zip"),
+                DatasetFile.of(archive.write(folder.resolve("a.zip")), "a.zip"),
                 Optional.empty(),
                 UploadOptions.of(options),
                 folder,

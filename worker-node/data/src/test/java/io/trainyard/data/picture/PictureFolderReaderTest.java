@@ -90,7 +90,7 @@ class PictureFolderReaderTest extends PictureReaderFixture {
       assertThat(dataset.faultCount()).isZero();
       assertThat(bytes(dataset.training(), 0)).containsOnly(255);
       assertThat(bytes(dataset.training(), 1)[60]).isBetween(24, 34);
-      assertThat(dataset.preparation()).isEqualTo(new PicturePreparation(Fit.PAD));
+      assertThat(dataset.preparation()).isEqualTo(PicturePreparation.of(Fit.PAD));
     }
   }
 

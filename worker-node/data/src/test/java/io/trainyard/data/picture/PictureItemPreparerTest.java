@@ -26,7 +26,8 @@ class PictureItemPreparerTest {
     PictureItemPreparer preparer =
         new PictureItemPreparer(
             new ItemShape(List.of(8, 8)),
-            new PicturePreparation(PicturePreparation.Fit.STRETCH, null),
+            new PicturePreparation(
+                PicturePreparation.Fit.STRETCH, null, null, null, null, null, null),
             file -> {
               started.complete(true);
               return converted.join();
@@ -44,7 +45,7 @@ class PictureItemPreparerTest {
   }
 
   private static CompletableFuture<?> prepare(PictureItemPreparer preparer, byte[] file) {
-    Item picture = new Item.Picture(file, Invert.AUTO, Fit.AUTO);
+    Item picture = Item.Picture.of(file, Invert.AUTO, Fit.AUTO);
     return CompletableFuture.supplyAsync(
         () -> preparer.prepare(picture), work -> new Thread(work).start());
   }

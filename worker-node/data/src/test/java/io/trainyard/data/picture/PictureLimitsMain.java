@@ -59,7 +59,7 @@ final class PictureLimitsMain {
   }
 
   private static void ask(String name, byte[] file) {
-    PicturePreparation preparation = new PicturePreparation(PicturePreparation.Fit.PAD);
+    PicturePreparation preparation = PicturePreparation.of(PicturePreparation.Fit.PAD);
     try {
       PredictionItem.of(file, ItemShape.of(8, 8), preparation, Invert.AUTO, Fit.AUTO);
       print(name, "accepted");
@@ -125,7 +125,7 @@ final class PictureLimitsMain {
           .read(
               new Upload(
                   Upload.SentAs.ARCHIVE,
-                  new DatasetFile(archive, "a.zip"),
+                  DatasetFile.of(archive, "a.zip"),
                   Optional.empty(),
                   UploadOptions.NONE,
                   archive.resolveSibling("."),

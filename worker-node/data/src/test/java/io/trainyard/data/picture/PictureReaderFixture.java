@@ -23,7 +23,7 @@ abstract class PictureReaderFixture {
   }
 
   ParsedDataset read(byte[] zip, UploadOptions options) throws IOException {
-    DatasetFile file = new DatasetFile(Files.write(folder.resolve("a.zip"), zip), "a.zip");
+    DatasetFile file = DatasetFile.of(Files.write(folder.resolve("a.zip"), zip), "a.zip");
     return new PictureFolderReader()
         .read(
             new Upload(

@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PredictionItemTest {
   private static final ItemShape DIGIT = ItemShape.of(28, 28);
   private static final PicturePreparation DRAWING =
-      new PicturePreparation(PicturePreparation.Fit.DRAWING);
-  private static final PicturePreparation PAD = new PicturePreparation(PicturePreparation.Fit.PAD);
+      PicturePreparation.of(PicturePreparation.Fit.DRAWING);
+  private static final PicturePreparation PAD = PicturePreparation.of(PicturePreparation.Fit.PAD);
   private static final PicturePreparation STRETCH =
-      new PicturePreparation(PicturePreparation.Fit.STRETCH);
+      PicturePreparation.of(PicturePreparation.Fit.STRETCH);
 
   @Test
   void keepsThePixelsOfAPictureOfTheRightSize() throws IOException {
@@ -37,7 +37,7 @@ class PredictionItemTest {
     PredictionItem made = auto(image, DIGIT);
 
     assertThat(made.item()).isEqualTo(item);
-    assertThat(made.use()).isEqualTo(new PictureUse(28, 28, false, false));
+    assertThat(made.use()).isEqualTo(new PictureUse(28, 28, false, false, null, null));
   }
 
   @Test
@@ -46,7 +46,7 @@ class PredictionItemTest {
 
     PredictionItem made = auto(paper, DIGIT);
 
-    assertThat(made.use()).isEqualTo(new PictureUse(300, 200, true, true));
+    assertThat(made.use()).isEqualTo(new PictureUse(300, 200, true, true, null, null));
     double[] centre = centre(made.item(), 28);
     assertThat(centre[0]).isBetween(13.0, 15.0);
     assertThat(centre[1]).isBetween(13.0, 15.0);
@@ -59,7 +59,7 @@ class PredictionItemTest {
   void doesNotInvertLightInkOnDarkPaper() throws IOException {
     PredictionItem made = auto(drawn(280, 280, Color.BLACK, Color.WHITE, 150, 150), DIGIT);
 
-    assertThat(made.use()).isEqualTo(new PictureUse(280, 280, false, true));
+    assertThat(made.use()).isEqualTo(new PictureUse(280, 280, false, true, null, null));
     assertThat(brightest(made.item())).isGreaterThan(200);
   }
 
@@ -69,7 +69,7 @@ class PredictionItemTest {
 
     PredictionItem made = PredictionItem.of(png(paper), DIGIT, DRAWING, Invert.NO, Fit.WHOLE);
 
-    assertThat(made.use()).isEqualTo(new PictureUse(280, 280, false, false));
+    assertThat(made.use()).isEqualTo(new PictureUse(280, 280, false, false, null, null));
     assertThat(made.item()[783]).isEqualTo((byte) 255);
     assertThat(made.item()[5 * 28 + 2] & 0xFF).isLessThan(255);
   }
@@ -85,7 +85,7 @@ class PredictionItemTest {
 
     PredictionItem made = auto(image, ItemShape.of(10, 10, 3));
 
-    assertThat(made.use()).isEqualTo(new PictureUse(200, 100, false, false));
+    assertThat(made.use()).isEqualTo(new PictureUse(200, 100, false, false, null, null));
     // In the fifth row, red increases from left to right and blue stays constant.
     assertThat(made.item()[5 * 30] & 0xFF).isLessThan(20);
     assertThat(made.item()[5 * 30 + 27] & 0xFF).isGreaterThan(180);
@@ -146,7 +146,7 @@ class PredictionItemTest {
     PredictionItem padded = PredictionItem.of(png(paper), DIGIT, PAD, Invert.AUTO, Fit.AUTO);
     PredictionItem stretched = PredictionItem.of(png(paper), DIGIT, STRETCH, Invert.AUTO, Fit.AUTO);
 
-    assertThat(padded.use()).isEqualTo(new PictureUse(56, 28, false, false));
+    assertThat(padded.use()).isEqualTo(new PictureUse(56, 28, false, false, null, null));
     assertThat(padded.item()[0]).isEqualTo((byte) 255);
     assertThat(rowsWithInk(inverted(padded.item()), 28)).isBetween(5, 7);
     assertThat(rowsWithInk(inverted(stretched.item()), 28)).isBetween(10, 12);

@@ -75,7 +75,7 @@ class SamePreparationTest {
     for (int i = 0; i < files.size(); i++) {
       archive.add(i % 10 + "/" + i, files.get(i));
     }
-    DatasetFile zip = new DatasetFile(archive.write(folder.resolve("a.zip")), "a.zip");
+    DatasetFile zip = DatasetFile.of(archive.write(folder.resolve("a.zip")), "a.zip");
     StagingLimits limits = new StagingLimits(1 << 28, () -> {});
     try (ParsedDataset dataset =
         new PictureFolderReader()

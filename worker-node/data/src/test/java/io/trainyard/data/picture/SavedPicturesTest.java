@@ -146,7 +146,7 @@ class SavedPicturesTest {
   }
 
   private ParsedDataset read(byte[] zip, UploadOptions options) throws IOException {
-    DatasetFile file = new DatasetFile(Files.write(folder.resolve("a.zip"), zip), "a.zip");
+    DatasetFile file = DatasetFile.of(Files.write(folder.resolve("a.zip"), zip), "a.zip");
     StagingLimits limits = new StagingLimits(1 << 28, () -> {});
     return new PictureFolderReader()
         .read(new Upload(Upload.SentAs.ARCHIVE, file, Optional.empty(), options, folder, limits));

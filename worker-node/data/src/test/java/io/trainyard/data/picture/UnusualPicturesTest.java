@@ -142,7 +142,7 @@ class UnusualPicturesTest {
         .read(
             new Upload(
                 Upload.SentAs.ARCHIVE,
-                new DatasetFile(Files.write(folder.resolve("a.zip"), zip), "a.zip"),
+                DatasetFile.of(Files.write(folder.resolve("a.zip"), zip), "a.zip"),
                 Optional.empty(),
                 UploadOptions.of(fields),
                 folder,

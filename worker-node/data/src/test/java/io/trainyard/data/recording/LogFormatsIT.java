@@ -15,12 +15,12 @@ class LogFormatsIT extends RecordingFixture {
   @Test
   void aLogOf50HertzGivesTheSameRecordingsInEachFormat() throws Exception {
     List<Path> files = WrittenTables.write("logs", folder);
-    ParsedDataset csv = read(new DatasetFile(folder.resolve("logs/log.csv"), "log.csv"));
+    ParsedDataset csv = read(DatasetFile.of(folder.resolve("logs/log.csv"), "log.csv"));
 
     assertThat(files).hasSize(9);
     assertThat(csv.warnings()).contains("Rows were out of order and were sorted by their time.");
     for (Path file : files) {
-      ParsedDataset other = read(new DatasetFile(file, String.valueOf(file.getFileName())));
+      ParsedDataset other = read(DatasetFile.of(file, String.valueOf(file.getFileName())));
       assertThat(other.warnings()).as("%s", file).isEqualTo(csv.warnings());
       assertThat(other.items()).as("%s", file).isEqualTo(csv.items());
       for (int i = 0; i < csv.training().items(); i++) {

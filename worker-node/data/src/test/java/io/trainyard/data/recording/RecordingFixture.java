@@ -79,7 +79,7 @@ abstract class RecordingFixture {
   }
 
   DatasetFile file(String name, String text) throws IOException {
-    return new DatasetFile(Files.writeString(Files.createTempFile(folder, "in", ""), text), name);
+    return DatasetFile.of(Files.writeString(Files.createTempFile(folder, "in", ""), text), name);
   }
 
   DatasetFile zip(Map<String, String> files) throws IOException {
@@ -90,7 +90,7 @@ abstract class RecordingFixture {
         out.write(file.getValue().getBytes(StandardCharsets.UTF_8));
       }
     }
-    return new DatasetFile(zip, "data.zip");
+    return DatasetFile.of(zip, "data.zip");
   }
 
   ParsedDataset read(String text, String... options) throws IOException {

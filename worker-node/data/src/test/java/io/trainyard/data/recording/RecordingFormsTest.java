@@ -108,7 +108,7 @@ class RecordingFormsTest extends RecordingFixture {
 
     assertThat(preparation(dataset).channelNames()).containsExactly("x", "y");
     assertThat(preparation(dataset).source())
-        .isEqualTo(new SeriesSource(Form.LONG, "label", "id", "time", null));
+        .isEqualTo(new SeriesSource(Form.LONG, "label", "id", "time", null, null));
     assertRecording(dataset, 4, 20);
     assertThat(read(longTable(12, 20), "as=table").items()).isEqualTo(240);
     assertThat(read(longTable(40, 6)).kind()).isEqualTo(DatasetManifest.TABULAR_CLASSIFICATION);
@@ -119,7 +119,7 @@ class RecordingFormsTest extends RecordingFixture {
     ParsedDataset dataset = read(longTable(12, 20).replaceFirst("id,time", "beat,t"));
 
     assertThat(preparation(dataset).source())
-        .isEqualTo(new SeriesSource(Form.LONG, "label", "beat", "t", null));
+        .isEqualTo(new SeriesSource(Form.LONG, "label", "beat", "t", null, null));
     assertRecording(dataset, 4, 20);
   }
 

@@ -79,7 +79,7 @@ abstract class SensorFoldersFixture extends RecordingFixture {
         out.write(inner, 0, r == damaged ? inner.length / 2 : inner.length);
       }
     }
-    return new DatasetFile(outer, "data.zip");
+    return DatasetFile.of(outer, "data.zip");
   }
 
   DatasetFile twoInEachFolder(String one, String other) throws IOException {

@@ -51,7 +51,7 @@ final class ClipFolder {
         out.write(file.getValue());
       }
     }
-    return new DatasetFile(zip, "clips.zip");
+    return DatasetFile.of(zip, "clips.zip");
   }
 
   ParsedDataset read() throws IOException {

@@ -43,7 +43,7 @@ class SoundFolderReaderTest {
     files.file("README.txt", new byte[] {'a'}).file("LICENSE.txt", new byte[] {'b'});
 
     try (ParsedDataset read = files.read()) {
-      assertThat(read.preparation()).isEqualTo(new SoundPreparation(12_800, null));
+      assertThat(read.preparation()).isEqualTo(new SoundPreparation(12_800, null, null));
       assertThat(read.balance().names()).containsExactly("cat", "dog");
       assertThat(read.warnings()).contains(ImportNote.FILES_NO_CLIPS.sentence(2, "README.txt"));
       ByteBuffer item = ByteBuffer.allocate(read.training().itemBytes());

@@ -32,10 +32,10 @@ class SoundItemPreparerTest {
   @TempDir Path folder;
 
   private final SoundItemPreparer preparer =
-      new SoundItemPreparer(new SoundPreparation(16_000, null));
+      new SoundItemPreparer(new SoundPreparation(16_000, null, null));
 
   private PreparedItem prepare(float[] samples) {
-    return preparer.prepare(new Item.Picture(PlainWav.of(samples), Invert.AUTO, Fit.AUTO));
+    return preparer.prepare(Item.Picture.of(PlainWav.of(samples), Invert.AUTO, Fit.AUTO));
   }
 
   @Test
@@ -70,11 +70,12 @@ class SoundItemPreparerTest {
   @Test
   void padsSamplesAndRefusesThoseOfAnotherScale() {
     float[] item =
-        preparer.prepare(new Item.Values(Collections.nCopies(2000, 0.25))).content().numbers();
+        preparer.prepare(new Item.Values(Collections.nCopies(2000, 0.25), 0)).content().numbers();
 
     assertThat(item).hasSize(16_000).startsWith(0.25f).endsWith(0f);
     for (Object wrong : List.of(1200, "loud", Double.NaN)) {
-      assertThatThrownBy(() -> preparer.prepare(new Item.Values(Collections.nCopies(2000, wrong))))
+      assertThatThrownBy(
+              () -> preparer.prepare(new Item.Values(Collections.nCopies(2000, wrong), 0)))
           .hasMessageContaining("samples from -1 to 1");
     }
   }
@@ -83,7 +84,7 @@ class SoundItemPreparerTest {
   void answersEachWindowOfAFile() throws IOException {
     Path file = Files.write(folder.resolve("upload"), PlainWav.of(Tones.of(440, 2.5)));
 
-    assertThat(read(new DatasetFile(file, "day")))
+    assertThat(read(DatasetFile.of(file, "day")))
         .containsExactly("file from to", "day 0 1", "day 1 2", "day 1.5 2.5");
     assertThat(preparer.notes()).containsExactly(ImportNote.SOUND_WINDOWS.sentence("1"));
   }
@@ -103,7 +104,7 @@ class SoundItemPreparerTest {
   @Test
   void refusesAnArchiveOfFarMoreSoundThanItsSizeExplains() throws IOException {
     SoundItemPreparer strict =
-        new SoundItemPreparer(new SoundPreparation(16_000, null), Duration.ZERO);
+        new SoundItemPreparer(new SoundPreparation(16_000, null, null), Duration.ZERO);
     Lines lines = new Lines(new ArrayList<>());
 
     strict.read(

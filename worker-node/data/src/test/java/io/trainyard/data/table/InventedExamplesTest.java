@@ -19,8 +19,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class InventedExamplesTest {
   private static TablePreparation table(
       NumericColumnFormat syntax, String real, double median, double deviation) {
-    NumberInput input = new NumberInput("x", syntax, median, median, deviation, List.of(), real);
-    return new TablePreparation(List.of(input), List.of("x"), true, null);
+    NumberInput input =
+        new NumberInput("x", syntax, median, median, deviation, List.of(), real, List.of(), null);
+    return new TablePreparation(
+        List.of(input), List.of("x"), true, null, null, List.of(), null, null, null);
   }
 
   @ParameterizedTest

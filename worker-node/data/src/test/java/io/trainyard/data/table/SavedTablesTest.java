@@ -121,8 +121,8 @@ class SavedTablesTest {
       zip.write(PLAIN.getBytes(UTF_8));
     }
 
-    assertRead(new DatasetFile(gzipped, "table.csv.gz"), "length, width", "large 6, small 6");
-    assertRead(new DatasetFile(zipped, "table.zip"), "length, width", "large 6, small 6");
+    assertRead(DatasetFile.of(gzipped, "table.csv.gz"), "length, width", "large 6, small 6");
+    assertRead(DatasetFile.of(zipped, "table.zip"), "length, width", "large 6, small 6");
   }
 
   @Test

@@ -29,7 +29,7 @@ public final class TableFixture {
   }
 
   public DatasetFile file(String name, byte[] bytes) throws IOException {
-    return new DatasetFile(Files.write(folder.resolve(name), bytes), name);
+    return DatasetFile.of(Files.write(folder.resolve(name), bytes), name);
   }
 
   public DatasetFile file(String name, String text) throws IOException {
@@ -71,7 +71,7 @@ public final class TableFixture {
   /** The items as a chunk gives them back. */
   public static List<ItemContent> contents(IndexedItems items) throws IOException {
     ChunkCodec codec =
-        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.labelCodec());
+        ChunkCodec.of(items.itemShape(), items.format(), items.texts(), items.labelCodec());
     List<ItemContent> contents = new ArrayList<>();
     codec.pack(
         items,

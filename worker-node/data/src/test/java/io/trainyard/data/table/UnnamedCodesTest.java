@@ -40,8 +40,7 @@ class UnnamedCodesTest {
                         + "\n")
             .collect(Collectors.joining());
     DatasetFile file =
-        new DatasetFile(
-            Files.writeString(folder.resolve("a.csv"), "where,age,y\n" + rows), "a.csv");
+        DatasetFile.of(Files.writeString(folder.resolve("a.csv"), "where,age,y\n" + rows), "a.csv");
     ParsedDataset dataset =
         DataKinds.read(
             new Upload(

@@ -68,7 +68,7 @@ class TagFormsTest {
                                     + own
                                     + "\n"))
             .collect(Collectors.joining());
-    return new DatasetFile(
+    return DatasetFile.of(
         Files.writeString(Files.createTempFile(folder, "in", ""), "size," + columns + "\n" + rows),
         "a.csv");
   }

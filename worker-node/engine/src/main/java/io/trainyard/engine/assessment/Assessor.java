@@ -96,7 +96,9 @@ public final class Assessor {
             /* verdict= */ null,
             scorer.confusionMatrix(heldOutEstimate.predictions()),
             MemberScores.of(training, heldOutEstimate),
-            /* forecasts= */ List.of())
+            /* forecasts= */ List.of(),
+            List.of(),
+            null)
         .withCaveat(heldOutEstimate.worsensWithTime(training) ? Caveat.GROWING_ERROR : null);
   }
 

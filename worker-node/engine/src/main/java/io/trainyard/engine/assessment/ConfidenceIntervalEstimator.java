@@ -41,7 +41,7 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
     Estimate single =
         scorer.estimate(predictions, effectiveSampleSize(predictions) / FOLD_DEPENDENCE);
     boolean isFraction = single.score().metric().isShare();
-    return new Estimate(
+    return Estimate.of(
             single.metric(),
             single.value(),
             isFraction ? single.low() : single.low() * square(1 - ensembleGain),

@@ -39,7 +39,7 @@ public record DataChanges(
         first.add(
             label.length == 0
                 ? missed(item, label)
-                : new HeldOutPrediction(item.split(), item.index(), label, item.outputs()));
+                : HeldOutPrediction.of(item.split(), item.index(), label, item.outputs()));
       }
     }
     for (double[] label : leftOut.getOrDefault(newest.get(0).split(), List.of())) {
@@ -49,7 +49,7 @@ public record DataChanges(
   }
 
   private static HeldOutPrediction missed(HeldOutPrediction place, double[] label) {
-    return new HeldOutPrediction(
+    return HeldOutPrediction.of(
         place.split(), place.index(), label.length == 0 ? place.label() : label, new float[0]);
   }
 

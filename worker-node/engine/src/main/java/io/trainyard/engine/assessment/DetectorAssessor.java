@@ -76,7 +76,7 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis, DataChan
     Estimate estimate = scores.estimate(training::groupOf);
     training.cancelCheck().run();
     Assessment assessment =
-        new Assessment(
+        Assessment.withoutVerdict(
             cautious(estimate, test, threshold),
             findings(scores, estimate).limit(Finding.MAX_PER_RUN).toList(),
             scores.classes(),
@@ -98,7 +98,8 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis, DataChan
         Arrays.stream(item.label()).boxed().toList(),
         IntStream.range(0, item.outputs().length)
             .mapToObj(i -> Double.valueOf(Float.toString(item.outputs()[i])))
-            .toList());
+            .toList(),
+        null);
   }
 
   /** Advice about the data would mislead if the network has not learned them. */

@@ -29,9 +29,9 @@ record HeldOutEstimate(
   private static final int MIN_ITEMS_FOR_GROWTH = 20;
   private static final double MIN_GROWTH = 0.2;
 
-  private HeldOutEstimate(
+  private static HeldOutEstimate of(
       Function<List<ScoredPrediction>, Estimate> estimator, List<ScoredPrediction> predictions) {
-    this(estimator.apply(predictions), predictions, estimator);
+    return new HeldOutEstimate(estimator.apply(predictions), predictions, estimator);
   }
 
   /**
@@ -61,7 +61,7 @@ record HeldOutEstimate(
         new ConfidenceIntervalEstimator(training::groupOf, training.scorer());
     if (training.job().trainsOnTestSplit()) {
       return Optional.of(
-          new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all));
+          HeldOutEstimate.of(sample -> estimator.ofFolds(sample, ensembleGain), all));
     }
     List<ScoredPrediction> test =
         all.stream().filter(prediction -> prediction.position().split() == Split.TEST).toList();
@@ -70,10 +70,10 @@ record HeldOutEstimate(
     Optional<HeldOutEstimate> testEstimate =
         test.isEmpty()
             ? Optional.empty()
-            : Optional.of(new HeldOutEstimate(estimator::ofTestItems, test));
+            : Optional.of(HeldOutEstimate.of(estimator::ofTestItems, test));
     if (test.isEmpty() && !training.hasFolds() && training.job().test().items() > 0) {
       // KnownLeaks has taken the test items out.
-      return Optional.of(new HeldOutEstimate(estimator::ofTestItems, outOfFold));
+      return Optional.of(HeldOutEstimate.of(estimator::ofTestItems, outOfFold));
     }
     if (!training.hasFolds() || training.job().groups().byTime() || outOfFold.isEmpty()) {
       return testEstimate;
@@ -87,7 +87,7 @@ record HeldOutEstimate(
         .or(
             () ->
                 Optional.of(
-                    new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all)));
+                    HeldOutEstimate.of(sample -> estimator.ofFolds(sample, ensembleGain), all)));
   }
 
   /** Returns the same predictions before calibration and scoring. */

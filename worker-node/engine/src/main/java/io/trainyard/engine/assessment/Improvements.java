@@ -25,7 +25,9 @@ public final class Improvements {
             /* fixed= */ 0,
             /* broken= */ 0,
             List.of(caveat),
-            ""));
+            "",
+            null,
+            null));
   }
 
   static String outcome(double low, double high) {

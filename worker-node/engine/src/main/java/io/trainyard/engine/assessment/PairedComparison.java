@@ -136,7 +136,9 @@ public final class PairedComparison {
                     caveats.stream())
                 .flatMap(codes -> codes)
                 .toList(),
-            ""));
+            "",
+            null,
+            null));
   }
 
   /**

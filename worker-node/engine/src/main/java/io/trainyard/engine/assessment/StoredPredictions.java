@@ -42,11 +42,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
       int group,
       List<Double> label,
       List<Double> answer,
-      ScoredPrediction.@Nullable ClassPrediction judged) {
-    public Entry(int position, int group, List<Double> label, List<Double> answer) {
-      this(position, group, label, answer, null);
-    }
-  }
+      ScoredPrediction.@Nullable ClassPrediction judged) {}
 
   static StoredPredictions of(TrainingJob job, List<ScoredPrediction> judged) {
     ScoreMetric metric = job.layout().target().metric();
@@ -86,7 +82,8 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
                         answer.position,
                         answer.group,
                         onlyThisClass.apply(answer.label),
-                        onlyThisClass.apply(answer.answer)))
+                        onlyThisClass.apply(answer.answer),
+                        null))
             .toList());
   }
 
@@ -104,7 +101,8 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
                         positions.applyAsInt(answer.position),
                         answer.group,
                         remapped(answer.label, classes),
-                        remapped(answer.answer, classes)))
+                        remapped(answer.answer, classes),
+                        null))
             .toList());
   }
 

@@ -74,7 +74,7 @@ public record ThresholdedAssessment(
         || stored.classes().size() != 2) {
       return stored;
     }
-    Scorer scorer = new ClassificationTarget(2).scorer(classNames(), Calibration.NONE);
+    Scorer scorer = new ClassificationTarget(2, 0).scorer(classNames(), Calibration.NONE);
     Optional<List<ScoredPrediction>> scored =
         predictions()
             .map(
@@ -97,7 +97,9 @@ public record ThresholdedAssessment(
         /* verdict= */ null,
         cells,
         /* members= */ List.of(),
-        stored.forecasts());
+        stored.forecasts(),
+        List.of(),
+        null);
   }
 
   private List<ConfusionCell> cellsOf(ThresholdCurve curve) {

@@ -49,7 +49,7 @@ public record DetectionKind(PicturePreparation picture) implements ModelKind {
   @Override
   public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
     long resolution = settings.get(HyperparameterCatalog.RESOLUTION, ModelType.MLP);
-    return Optional.of(new TokenMapEmbedding(item, (int) resolution));
+    return Optional.of(TokenMapEmbedding.ofResolution(item, (int) resolution));
   }
 
   @Override

@@ -33,8 +33,9 @@ public record TokenMapEmbedding(ItemShape picture, Tiles tiles) implements Embed
   private static final long SPARE_BYTES = 300_000_000;
 
   /** Takes a value of the hyperparameter {@code resolution}. */
-  public TokenMapEmbedding(ItemShape picture, int resolution) {
-    this(picture, Tiles.of(picture.length(0), picture.length(1), resolution));
+  public static TokenMapEmbedding ofResolution(ItemShape picture, int resolution) {
+    return new TokenMapEmbedding(
+        picture, Tiles.of(picture.length(0), picture.length(1), resolution));
   }
 
   @Override

@@ -23,7 +23,7 @@ record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
     ConformalIntervals intervals = new ConformalIntervals(model);
     ForecastBlend blend =
         Objects.requireNonNullElseGet(
-            model.blend(), () -> new ForecastBlend(Map.of(), intervals.defaultMargins()));
+            model.blend(), () -> new ForecastBlend(Map.of(), intervals.defaultMargins(), null));
     for (int from = 0; from < all.size(); from += BATCH_SIZE) {
       List<Series> batch = all.subList(from, Math.min(all.size(), from + BATCH_SIZE));
       List<Series> pasts =

@@ -57,7 +57,7 @@ final class LoraComputation implements Computation {
 
   @Override
   public List<OptimizerStep.Group> parameterGroups() {
-    return List.of(new OptimizerStep.Group(0, store.parameters().length(), 1));
+    return List.of(new OptimizerStep.Group(0, store.parameters().length(), 1, 0));
   }
 
   @Override

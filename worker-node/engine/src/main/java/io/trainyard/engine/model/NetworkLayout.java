@@ -55,9 +55,9 @@ public record NetworkLayout(
   public static final long MAX_TRAINABLE_PARAMETERS = 32_000_000;
 
   /** Throws the {@link LayerFault} of own layers that do not fit the items. */
-  public NetworkLayout(
+  public static NetworkLayout of(
       ModelType model, ItemShape itemShape, Target target, NetworkArchitecture architecture) {
-    this(
+    return new NetworkLayout(
         model,
         itemShape,
         target,
@@ -100,7 +100,7 @@ public record NetworkLayout(
             labelSmoothing(
                 architecture, hyperparameters.get(HyperparameterCatalog.LABEL_SMOOTHING, model)),
             hyperparameters.get(HyperparameterCatalog.ANSWER, model));
-    NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
+    NetworkLayout layout = NetworkLayout.of(model, item, target, architecture);
     if (layout.hasLargeLayers()) {
       // A file must not describe layers that would fill the heap of a master either.
       layout.checkTrainable();

@@ -120,7 +120,8 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
   public KindExport export(ItemShape item, Optional<Embedding> embedding) {
     PicturePreparation known =
         picture == null
-            ? new PicturePreparation(PicturePreparation.Fit.STRETCH, null, null)
+            ? new PicturePreparation(
+                PicturePreparation.Fit.STRETCH, null, null, null, null, null, null)
             : picture;
     return new PictureExport(known, item, embedding);
   }

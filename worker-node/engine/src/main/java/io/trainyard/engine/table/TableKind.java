@@ -34,7 +34,9 @@ import java.util.stream.Collectors;
 public record TableKind(TablePreparation table) implements ModelKind {
   /** The kind of early tables, which were stored without a preparation and have no texts. */
   public static final TableKind WITHOUT_KNOWN_COLUMNS =
-      new TableKind(new TablePreparation(List.of(), List.of(), true, "label", ",", List.of()));
+      new TableKind(
+          new TablePreparation(
+              List.of(), List.of(), true, "label", ",", List.of(), null, null, null));
 
   @Override
   public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {

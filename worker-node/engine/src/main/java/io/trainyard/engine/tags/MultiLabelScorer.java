@@ -126,7 +126,7 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
   private Scorer fittedWithout(int fold, List<HeldOutPrediction> items) {
     List<HeldOutPrediction> others = items.stream().filter(item -> foldOf(item) != fold).toList();
     return new MultiLabelScorer(
-        tagNames, new Calibration(null, null, MultiLabelCalibrator.fit(others)));
+        tagNames, Calibration.of(null, null, MultiLabelCalibrator.fit(others)));
   }
 
   private static int foldOf(HeldOutPrediction item) {
@@ -225,7 +225,12 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
   public AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar) {
     TagPrediction first = (TagPrediction) prediction;
     return new AssessedItem(
-        first.position().place(), textOf(first.actual()), textOf(first.predicted()), null, similar);
+        first.position().place(),
+        textOf(first.actual()),
+        textOf(first.predicted()),
+        null,
+        similar,
+        null);
   }
 
   @Override

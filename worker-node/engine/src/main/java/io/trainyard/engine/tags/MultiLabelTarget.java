@@ -131,7 +131,7 @@ public record MultiLabelTarget(int outputSize) implements ItemTarget {
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
     List<HeldOutPrediction> notTested =
         heldOut.stream().filter(item -> item.split() != Split.TEST).toList();
-    return new Calibration(
+    return Calibration.of(
         null, null, MultiLabelCalibrator.fit(notTested.isEmpty() ? heldOut : notTested));
   }
 
@@ -143,7 +143,7 @@ public record MultiLabelTarget(int outputSize) implements ItemTarget {
   @Override
   public Calibration calibrateEnsemble(
       List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
-    return new Calibration(null, null, MultiLabelCalibrator.fit(outOfFold));
+    return Calibration.of(null, null, MultiLabelCalibrator.fit(outOfFold));
   }
 
   @Override

@@ -24,21 +24,12 @@ public record Calibration(
     @Nullable Double shift,
     @Nullable Double boxThreshold) {
 
-  /** Creates a calibration that is not for boxes. */
-  public Calibration(
-      @Nullable Double temperature,
-      @Nullable Double margin,
-      @Nullable List<PlattScaling> tags,
-      @Nullable Double shift) {
-    this(temperature, margin, tags, shift, null);
-  }
-
   public static final Calibration NONE =
-      new Calibration(/* temperature= */ null, /* margin= */ null, /* tags= */ null);
+      Calibration.of(/* temperature= */ null, /* margin= */ null, /* tags= */ null);
 
-  public Calibration(
+  public static Calibration of(
       @Nullable Double temperature, @Nullable Double margin, @Nullable List<PlattScaling> tags) {
-    this(temperature, margin, tags, null);
+    return new Calibration(temperature, margin, tags, null, null);
   }
 
   /** Turns the mean outputs of the networks into the calibrated outputs of the model. */

@@ -124,7 +124,8 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
         classNames.get(classPrediction.actual()),
         classNames.get(classPrediction.predicted()),
         (double) classPrediction.ofPredicted(),
-        similar);
+        similar,
+        null);
   }
 
   @Override

@@ -26,10 +26,6 @@ import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
  */
 public record ClassificationTarget(int classCount, float labelSmoothing) implements ItemTarget {
 
-  public ClassificationTarget(int classCount) {
-    this(classCount, 0);
-  }
-
   @Override
   public int outputSize() {
     return classCount;
@@ -68,7 +64,7 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
 
   @Override
   public Target withoutSmoothing() {
-    return new ClassificationTarget(classCount);
+    return new ClassificationTarget(classCount, 0);
   }
 
   @Override
@@ -103,13 +99,13 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
 
   @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
-    return new Calibration(TemperatureFitter.fit(heldOut), null, null);
+    return Calibration.of(TemperatureFitter.fit(heldOut), null, null);
   }
 
   @Override
   public Calibration calibrateEnsemble(
       List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
-    return new Calibration(
+    return Calibration.of(
         TemperatureFitter.fitEnsemble(TemperatureFitter.fit(outOfFold), ensemble), null, null);
   }
 

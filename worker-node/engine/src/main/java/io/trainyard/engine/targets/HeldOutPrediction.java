@@ -25,13 +25,10 @@ public record HeldOutPrediction(
     float[] outputs,
     int fold,
     List<float[]> memberOutputs) {
-  public HeldOutPrediction(Split split, long index, double[] label, float[] outputs, int fold) {
-    this(split, index, label, outputs, fold, List.of());
-  }
 
   /** Creates a prediction of the only network, or of the mean of all networks. */
-  public HeldOutPrediction(Split split, long index, double[] label, float[] outputs) {
-    this(split, index, label, outputs, 0);
+  public static HeldOutPrediction of(Split split, long index, double[] label, float[] outputs) {
+    return new HeldOutPrediction(split, index, label, outputs, 0, List.of());
   }
 
   /** Averages the predictions of all folds for one item. */

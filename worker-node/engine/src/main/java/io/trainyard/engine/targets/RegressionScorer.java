@@ -142,7 +142,8 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
         target.label().textOf(numberPrediction.actual()),
         predicted,
         null,
-        similar);
+        similar,
+        null);
   }
 
   @Override

@@ -35,10 +35,6 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
 
   private static final double MIN_ENSEMBLE_MARGIN_FRACTION = 0.9;
 
-  public RegressionTarget(NumberLabel label) {
-    this(label, new SquaredErrorLoss(label.targets()), false);
-  }
-
   /** Chooses the loss for a value of the hyperparameter {@code answer}. */
   public static RegressionTarget of(NumberLabel label, String predictionType) {
     boolean expected = predictionType.equals(Sums.EXPECTED);
@@ -141,9 +137,10 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     Double shift = biasCorrected ? loss.biasCorrection(heldOut) : null;
     return new Calibration(
         null,
-        evaluate(new Calibration(null, null, null, shift).apply(heldOut)).margin(),
+        evaluate(new Calibration(null, null, null, shift, null).apply(heldOut)).margin(),
         null,
-        shift);
+        shift,
+        null);
   }
 
   @Override
@@ -171,7 +168,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     double spread = MARGIN_PER_MEAN_ERROR * ensemble.spread();
     double squaredMargin = singleMargin * singleMargin - spread * spread;
     double minMargin = MIN_ENSEMBLE_MARGIN_FRACTION * singleMargin;
-    return new Calibration(
+    return Calibration.of(
         null, squaredMargin > Math.pow(minMargin, 2) ? Math.sqrt(squaredMargin) : minMargin, null);
   }
 

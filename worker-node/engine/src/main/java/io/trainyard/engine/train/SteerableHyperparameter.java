@@ -36,6 +36,6 @@ public enum SteerableHyperparameter {
 
   /** Throws like {@link #withValue} if the value is out of bounds. */
   void checkValue(double value) {
-    withValue(new Hyperparameters(1, 1, 1, 0), value);
+    withValue(Hyperparameters.of(1, 1, 1, 0), value);
   }
 }

@@ -105,7 +105,8 @@ public final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingSnapshot copyState() {
-    return new TrainingSnapshot(network.copyState(), progress(), earlyStopping.bestParameters());
+    return new TrainingSnapshot(
+        network.copyState(), progress(), earlyStopping.bestParameters(), null);
   }
 
   @Override
@@ -155,7 +156,7 @@ public final class TrainingLoop implements RunningTraining {
               : TrainingOutcome.Diverged.again(
                   before,
                   hyperparameters().learningRate(),
-                  new TrainingSnapshot(network.copyState(), from));
+                  new TrainingSnapshot(network.copyState(), from, null, null));
       inUse = !(outcome instanceof TrainingOutcome.Diverged);
       return outcome;
     } finally {

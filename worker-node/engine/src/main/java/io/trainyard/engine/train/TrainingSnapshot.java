@@ -45,22 +45,14 @@ public record TrainingSnapshot(
     }
   }
 
-  /** Creates the state of a training without folds. */
-  public TrainingSnapshot(
-      NetworkState network, TrainingProgress progress, @Nullable FloatArray bestParameters) {
-    this(network, progress, bestParameters, null);
-  }
-
-  /** Creates the state of a training that does not keep its best network. */
-  public TrainingSnapshot(NetworkState network, TrainingProgress progress) {
-    this(network, progress, null);
-  }
-
   public static TrainingSnapshot of(
       FloatArray parameters, FloatArray optimizerState, TrainingProgress progress) {
     int iteration = Math.toIntExact(progress.iteration());
     return new TrainingSnapshot(
-        new NetworkState(parameters, optimizerState, iteration, progress.epochsDone()), progress);
+        new NetworkState(parameters, optimizerState, iteration, progress.epochsDone()),
+        progress,
+        null,
+        null);
   }
 
   public TrainingSnapshot with(@Nullable FloatArray best, @Nullable Folds newFolds) {
@@ -87,6 +79,8 @@ public record TrainingSnapshot(
     return new TrainingSnapshot(
         network,
         TrainingProgress.atEndOfEpoch(
-            network.epoch(), network.iteration(), keptEpoch == 0 ? null : keptEpoch));
+            network.epoch(), network.iteration(), keptEpoch == 0 ? null : keptEpoch),
+        null,
+        null);
   }
 }

@@ -47,7 +47,7 @@ class ColumnRelevanceTest {
 
   private double[] weights(int classes, float[][] columns) {
     List<byte[]> bins = Stream.of(columns).map(ColumnRelevanceTest::bins).toList();
-    return ColumnRelevance.weights(sample, new ClassificationTarget(classes), bins);
+    return ColumnRelevance.weights(sample, new ClassificationTarget(classes, 0), bins);
   }
 
   private static byte[] bins(float[] values) {

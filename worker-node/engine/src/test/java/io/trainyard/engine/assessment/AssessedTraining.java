@@ -42,7 +42,7 @@ record AssessedTraining(
     FinishedTraining training, Assessment assessment, double share, EvaluationResult test)
     implements AutoCloseable {
   /** The rate with which the tests train, unless they are about it. */
-  static final Hyperparameters USUAL = new Hyperparameters(10, 32, 0.003, 1);
+  static final Hyperparameters USUAL = Hyperparameters.of(10, 32, 0.003, 1);
 
   static AssessedTraining of(ModelProvenance provenance, TrainingJob job) throws IOException {
     return of(provenance, job, FailedSettings.NONE);
@@ -98,7 +98,7 @@ record AssessedTraining(
       labels(model).write(item.label(), raw);
       IntStream.range(0, shape.size()).forEach(at -> raw.putFloat(item.features()[at]));
     }
-    ChunkCodec codec = new ChunkCodec(shape, NumberFormat.FLOAT, TextSlots.NONE, labels(model));
+    ChunkCodec codec = ChunkCodec.of(shape, NumberFormat.FLOAT, TextSlots.NONE, labels(model));
     return codec.unpack(raw.array());
   }
 

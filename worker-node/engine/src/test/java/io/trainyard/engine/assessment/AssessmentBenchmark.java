@@ -1,6 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -90,9 +91,28 @@ final class AssessmentBenchmark {
     String header = Files.readAllLines(file).get(0);
     String label = header.substring(header.lastIndexOf(',') + 1).replace("\"", "");
     return TableFiles.read(
-        new DatasetFile(file, file.toString()),
+        DatasetFile.of(file, file.toString()),
         Optional.empty(),
-        new UploadOptions(label, null, null, null, null, false, null, 0),
+        new UploadOptions(
+            label,
+            null,
+            null,
+            null,
+            null,
+            false,
+            null,
+            0,
+            null,
+            null,
+            Map.of(),
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            SeriesOptions.NONE,
+            null,
+            Map.of()),
         Files.createTempDirectory("assessment"),
         new StagingLimits(Long.MAX_VALUE, () -> {}));
   }
@@ -175,6 +195,16 @@ final class AssessmentBenchmark {
                 1,
                 List.of(),
                 table.kind(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
                 null));
     ModelProvenance model =
         new ModelProvenance(

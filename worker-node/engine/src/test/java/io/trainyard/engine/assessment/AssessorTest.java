@@ -47,7 +47,13 @@ class AssessorTest {
         List.of(
             SampleTraining.number("noise"),
             new InputColumn.CategoryInput(
-                "colour", List.of("red", "green", "blue"), "red", List.of(), "red"),
+                "colour",
+                List.of("red", "green", "blue"),
+                "red",
+                List.of(),
+                "red",
+                List.of(),
+                null),
             SampleTraining.number("size"));
     SampleTraining.Items items =
         (x, random) -> {
@@ -165,7 +171,7 @@ class AssessorTest {
         new SampleTraining(
             ItemShape.of(3, 3),
             4,
-            new PicturePreparation(PicturePreparation.Fit.PAD),
+            PicturePreparation.of(PicturePreparation.Fit.PAD),
             withSwappedLabels());
 
     Assessment assessment = training.assess();

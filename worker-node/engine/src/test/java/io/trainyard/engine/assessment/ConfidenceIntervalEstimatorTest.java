@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.ClassificationTarget;
@@ -78,7 +79,7 @@ class ConfidenceIntervalEstimatorTest {
             50,
             new NumberLabel.Levels(0, 100, 50, 20),
             new NumberLabel.Targets(0, 100, null, 50, 5));
-    Scorer scorer = new RegressionTarget(label).scorer(List.of(), Calibration.NONE);
+    Scorer scorer = RegressionTarget.of(label, Sums.TYPICAL).scorer(List.of(), Calibration.NONE);
 
     Estimate estimate =
         new ConfidenceIntervalEstimator(position -> (int) position.index(), scorer)
@@ -94,7 +95,7 @@ class ConfidenceIntervalEstimatorTest {
   }
 
   private static ConfidenceIntervalEstimator inGroupsOf(int size) {
-    Scorer scorer = new ClassificationTarget(2).scorer(List.of("a", "b"), Calibration.NONE);
+    Scorer scorer = new ClassificationTarget(2, 0).scorer(List.of("a", "b"), Calibration.NONE);
     return new ConfidenceIntervalEstimator(position -> (int) position.index() / size, scorer);
   }
 
@@ -109,7 +110,7 @@ class ConfidenceIntervalEstimatorTest {
 
   @Test
   void copiesOfFifteenLuckyPredictionsInTwentyAreNoEvidence() {
-    Scorer two = new ClassificationTarget(2).scorer(List.of("a", "b"), Calibration.NONE);
+    Scorer two = new ClassificationTarget(2, 0).scorer(List.of("a", "b"), Calibration.NONE);
     List<ScoredPrediction> copies =
         IntStream.range(0, 80)
             .mapToObj(

@@ -122,7 +122,7 @@ class ConservativeEstimateTest {
     return IntStream.range(0, items)
         .mapToObj(
             at ->
-                new HeldOutPrediction(
+                HeldOutPrediction.of(
                     Split.TRAINING,
                     at,
                     new double[] {at % 2},

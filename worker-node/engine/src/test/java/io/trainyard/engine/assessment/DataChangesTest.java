@@ -35,7 +35,7 @@ class DataChangesTest {
     float[] outputs = ClassBox.toOutputs(List.of(new ClassBox(0, 0.9, LEFT)));
     List<HeldOutPrediction> test =
         IntStream.range(0, 4)
-            .mapToObj(at -> new HeldOutPrediction(Split.TEST, at, label(LEFT), outputs))
+            .mapToObj(at -> HeldOutPrediction.of(Split.TEST, at, label(LEFT), outputs))
             .toList();
     DataChanges changes =
         new DataChanges(

@@ -67,7 +67,7 @@ class DetectorAssessorTest {
             .toLabel(PictureBoxes.valuesFor(1));
 
     List<HeldOutPrediction> test =
-        List.of(new HeldOutPrediction(Split.TEST, 0, empty, new float[0]));
+        List.of(HeldOutPrediction.of(Split.TEST, 0, empty, new float[0]));
 
     Assessment assessment =
         assess(0.7, pictures(Split.VALIDATION, 30, 30), test).orElseThrow().assessment();
@@ -107,7 +107,7 @@ class DetectorAssessorTest {
     return IntStream.range(0, count)
         .mapToObj(
             i ->
-                new HeldOutPrediction(
+                HeldOutPrediction.of(
                     split,
                     i,
                     label,

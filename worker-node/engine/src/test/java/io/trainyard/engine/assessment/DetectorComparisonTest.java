@@ -90,6 +90,7 @@ class DetectorComparisonTest {
         at,
         at,
         Arrays.stream(label).boxed().toList(),
-        IntStream.range(0, outputs.length).mapToObj(i -> (double) outputs[i]).toList());
+        IntStream.range(0, outputs.length).mapToObj(i -> (double) outputs[i]).toList(),
+        null);
   }
 }

@@ -227,7 +227,7 @@ class FindingsTest {
     return new SampleTraining(
             ItemShape.of(24, 24, 3),
             2,
-            new PicturePreparation(fit),
+            PicturePreparation.of(fit),
             SampleTraining.clusters(2, distance))
         .sizes(100, 60)
         .learning(13, 0.003);

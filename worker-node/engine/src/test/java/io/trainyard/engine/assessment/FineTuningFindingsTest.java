@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FineTuningFindingsTest {
-  private static final Hyperparameters SETTINGS = new Hyperparameters(3, 16, 0.001, 1);
+  private static final Hyperparameters SETTINGS = Hyperparameters.of(3, 16, 0.001, 1);
 
   @ParameterizedTest
   @CsvSource({
@@ -78,7 +78,7 @@ class FineTuningFindingsTest {
     return IntStream.range(0, 400)
         .mapToObj(
             i ->
-                new HeldOutPrediction(
+                HeldOutPrediction.of(
                     Split.TEST,
                     i,
                     new double[] {i < 20 ? 1 : 0},
@@ -110,7 +110,7 @@ class FineTuningFindingsTest {
   private static Finding compare(
       Hyperparameters settings, List<HeldOutPrediction> frozen, List<HeldOutPrediction> tuned) {
     ChunkCodec codec =
-        new ChunkCodec(
+        ChunkCodec.of(
             ItemShape.of(1), NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(2));
     SplitData items = new InMemorySplitData(List.of(codec.unpack(new byte[400 * 6])));
     return FineTuningFindings.compare(
@@ -129,7 +129,7 @@ class FineTuningFindingsTest {
     return IntStream.range(0, items)
         .mapToObj(
             i ->
-                new HeldOutPrediction(
+                HeldOutPrediction.of(
                     split,
                     i,
                     new double[1],

@@ -101,7 +101,7 @@ class PairedComparisonTest {
   @Test
   void theEarlierModelIsScoredByTheCorrectedLabels() {
     List<Entry> corrected = new ArrayList<>(classes(50, at -> false).answers());
-    corrected.set(0, new Entry(0, 0, List.of(1.0), List.of(1.0)));
+    corrected.set(0, new Entry(0, 0, List.of(1.0), List.of(1.0), null));
 
     Improvement found =
         compare(classes(50, at -> at == 0), new StoredPredictions(ScoreMetric.ACCURACY, corrected));
@@ -157,7 +157,11 @@ class PairedComparisonTest {
                 answer ->
                     answer.position() < items
                         ? new Entry(
-                            answer.position(), answer.group(), answer.answer(), answer.answer())
+                            answer.position(),
+                            answer.group(),
+                            answer.answer(),
+                            answer.answer(),
+                            null)
                         : answer)
             .toList());
   }
@@ -193,7 +197,11 @@ class PairedComparisonTest {
       double other = metric == ScoreMetric.ERROR ? 1 + random.nextDouble() : 1;
       answers.add(
           new Entry(
-              at, at / groupSize, label, luck[at / groupSize] < wrong ? List.of(other) : label));
+              at,
+              at / groupSize,
+              label,
+              luck[at / groupSize] < wrong ? List.of(other) : label,
+              null));
     }
     return new StoredPredictions(metric, answers);
   }
@@ -206,14 +214,16 @@ class PairedComparisonTest {
     return new StoredPredictions(
         ScoreMetric.ACCURACY,
         IntStream.range(0, items)
-            .mapToObj(at -> new Entry(at, at, List.of(0.0), List.of(wrong.test(at) ? 1.0 : 0.0)))
+            .mapToObj(
+                at -> new Entry(at, at, List.of(0.0), List.of(wrong.test(at) ? 1.0 : 0.0), null))
             .toList());
   }
 
   private static StoredPredictions all(
       ScoreMetric metric, List<Double> label, List<Double> answer) {
     return new StoredPredictions(
-        metric, IntStream.range(0, 40).mapToObj(at -> new Entry(at, at, label, answer)).toList());
+        metric,
+        IntStream.range(0, 40).mapToObj(at -> new Entry(at, at, label, answer, null)).toList());
   }
 
   private static Improvement compare(StoredPredictions before, StoredPredictions after) {

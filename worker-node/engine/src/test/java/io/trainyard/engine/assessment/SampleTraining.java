@@ -74,8 +74,10 @@ final class SampleTraining {
             true,
             null,
             null,
+            List.of(),
+            classes == 1 ? PRICE : null,
             null,
-            classes == 1 ? PRICE : null);
+            null);
     return new SampleTraining(ItemShape.of(table.itemSize()), classes, table, items);
   }
 
@@ -91,7 +93,7 @@ final class SampleTraining {
 
   static InputColumn number(String name) {
     return new InputColumn.NumberInput(
-        name, NumericColumnFormat.DECIMAL_POINT, 0, 0, 1, List.of(), "1");
+        name, NumericColumnFormat.DECIMAL_POINT, 0, 0, 1, List.of(), "1", List.of(), null);
   }
 
   /** Each class raises one number by the distance. */

@@ -186,7 +186,7 @@ class SettingsAsCausesTest {
           return label;
         };
     return new SampleTraining(
-            ItemShape.of(12, 12, 3), 2, new PicturePreparation(PicturePreparation.Fit.PAD), items)
+            ItemShape.of(12, 12, 3), 2, PicturePreparation.of(PicturePreparation.Fit.PAD), items)
         .sizes(200, 100);
   }
 

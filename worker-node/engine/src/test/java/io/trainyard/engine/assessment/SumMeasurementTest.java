@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the verdict says about the sums of 1,000 rows. */
 class SumMeasurementTest {
-  private static final Estimate ERRORS =
-      new Estimate("error", 450, 420, 490, 480, 1000, null, null);
+  private static final Estimate ERRORS = Estimate.of("error", 450, 420, 490, 480, 1000, null, null);
   private static final NumberLabel CLAIMS = label(0, 0);
   private static final NumberLabel SIGNED = label(-1000, 0);
 
@@ -132,8 +131,7 @@ class SumMeasurementTest {
         DoubleStream.of(0, 0, 0, -400, 900)
             .mapToObj(
                 amount ->
-                    new HeldOutPrediction(
-                        Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
+                    HeldOutPrediction.of(Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
             .toList();
     Calibration balanced = RegressionTarget.of(SIGNED, Sums.EXPECTED).calibrate(low);
 
@@ -160,7 +158,7 @@ class SumMeasurementTest {
 
   @Test
   void aStoredVerdictFollowsFromItsShare() {
-    assertThat(ERRORS.withSums(new Sums(Sums.EXPECTED, 0.71, true)).sentence())
+    assertThat(ERRORS.withSums(new Sums(Sums.EXPECTED, 0.71, true, null, null)).sentence())
         .endsWith("but their sum is 29 % too low.");
   }
 }

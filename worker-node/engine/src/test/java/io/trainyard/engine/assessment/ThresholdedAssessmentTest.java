@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ThresholdedAssessmentTest {
   private static final Scorer JUDGE =
-      new ClassificationTarget(2).scorer(List.of("healthy", "ill"), Calibration.NONE);
+      new ClassificationTarget(2, 0).scorer(List.of("healthy", "ill"), Calibration.NONE);
 
   /** Item i has a risk of (i + 0.5) / 1000. Of the 300, each fifth from 200 on is ill. */
   private final List<ScoredPrediction> judged =
@@ -40,7 +40,7 @@ class ThresholdedAssessmentTest {
   private final Estimate estimate =
       JUDGE.estimate(judged, 100).withRare(JUDGE.rareClass(judged, place -> (int) place.index()));
   private final Assessment stored =
-      new Assessment(
+      Assessment.withoutVerdict(
           estimate,
           JUDGE.rareLabelMissed(judged, estimate).stream().toList(),
           JUDGE.classMetrics(judged),
@@ -84,7 +84,8 @@ class ThresholdedAssessmentTest {
         .startsWith("Without a threshold, it misses most cases of \"ill\".");
     assertThat(stored.findings()).hasSize(1);
     assertThat(now.confusionMatrix()).contains(List.of(List.of(224, 56), List.of(6, 14)));
-    assertThat(now.classes().get(1)).isEqualTo(new ClassFigures("ill", 20, 14, 70, 0.2, 0.7));
+    assertThat(now.classes().get(1))
+        .isEqualTo(new ClassFigures("ill", 20, 14, 70, 0.2, 0.7, null, null, null));
     assertThat(now.verdict())
         .startsWith("Finds about 7 of 10 cases of \"ill\"; 1 in 5 alarms is true. About 79 %")
         .doesNotContain("threshold");

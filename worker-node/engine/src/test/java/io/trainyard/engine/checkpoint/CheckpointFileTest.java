@@ -55,7 +55,7 @@ class CheckpointFileTest {
     assertThat(progress.validation().orElseThrow().items()).isEqualTo(100);
     assertThat(progress.best().orElseThrow().epoch()).isEqualTo(1);
     assertThat(checkpoint.provenance().hyperparameters())
-        .isEqualTo(new Hyperparameters(3, 32, 0.002, 5));
+        .isEqualTo(Hyperparameters.of(3, 32, 0.002, 5));
     assertThat(checkpoint.provenance().epochs()).isEqualTo(1);
     assertThat(checkpoint.provenance().iterations()).isEqualTo(6);
   }
@@ -96,7 +96,7 @@ class CheckpointFileTest {
     best[3] = 0.5f;
     TrainingSnapshot state =
         new TrainingSnapshot(
-            usual.state().network(), usual.state().progress(), FloatArray.of(best));
+            usual.state().network(), usual.state().progress(), FloatArray.of(best), null);
     byte[] file =
         SampleCheckpoints.bytes(new TrainingCheckpoint("run-1", 2, usual.provenance(), state));
 
@@ -149,8 +149,8 @@ class CheckpointFileTest {
         .isInstanceOf(InvalidCheckpointException.class)
         .hasMessageContaining("another run");
     assertMisfit(checkpoint, RecordedRun.provenance(SampleCheckpoints.job(ModelType.CNN)));
-    assertMisfit(checkpoint, own.withProgress(new Hyperparameters(3, 31, 0.001, 5), 0, 0));
-    assertMisfit(checkpoint, own.withProgress(new Hyperparameters(3, 32, 0.001, 6), 0, 0));
+    assertMisfit(checkpoint, own.withProgress(Hyperparameters.of(3, 31, 0.001, 5), 0, 0));
+    assertMisfit(checkpoint, own.withProgress(Hyperparameters.of(3, 32, 0.001, 6), 0, 0));
   }
 
   private static void assertMisfit(TrainingCheckpoint checkpoint, ModelProvenance asked) {

@@ -66,7 +66,7 @@ class ResumeTest {
   @ParameterizedTest
   @EnumSource(ModelType.class)
   void resumesANetworkOfTheDefaultSize(ModelType model) throws IOException {
-    TrainingJob job = job(model, false, new Hyperparameters(2, 32, 0.001, 5));
+    TrainingJob job = job(model, false, Hyperparameters.of(2, 32, 0.001, 5));
 
     assertSame(job, uninterrupted(job), before(5), before(PER_EPOCH + 1), before(PER_EPOCH + 3));
   }

@@ -23,7 +23,7 @@ final class SampleCheckpoints {
     SplitData digits = new SyntheticDigitChunks(100, 1).inMemory();
     return TrainingJob.of(
         NetworkLayout.of(model, ItemShape.of(28, 28), 10, Hyperparameters.defaultsOf(model)),
-        new Hyperparameters(3, 32, 0.001, 5),
+        Hyperparameters.of(3, 32, 0.001, 5),
         digits,
         digits,
         digits);

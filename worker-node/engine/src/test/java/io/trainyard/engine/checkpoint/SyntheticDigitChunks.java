@@ -27,7 +27,7 @@ final class SyntheticDigitChunks implements ChunkSource {
     this.items = items;
     SyntheticDigits digits = new SyntheticDigits(items, seed);
     ChunkCodec codec =
-        new ChunkCodec(
+        ChunkCodec.of(
             digits.itemShape(),
             NumberFormat.BYTE,
             TextSlots.NONE,

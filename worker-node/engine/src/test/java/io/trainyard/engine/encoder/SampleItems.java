@@ -51,7 +51,7 @@ public final class SampleItems {
         IntStream.range(0, texts)
             .mapToObj(i -> new TextColumn("text " + i, "", true, 4096, 80))
             .toList();
-    return new TablePreparation(List.of(), List.of(), true, null, null, columns);
+    return new TablePreparation(List.of(), List.of(), true, null, null, columns, null, null, null);
   }
 
   /** A row of {@link #table}, whose numbers are 0. */

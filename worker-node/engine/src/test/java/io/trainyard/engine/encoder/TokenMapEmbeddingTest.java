@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TokenMapEmbeddingTest {
   private static final ItemShape PICTURE = ItemShape.of(28, 56, 3);
-  private static final TokenMapEmbedding STEP = new TokenMapEmbedding(PICTURE, Tiles.AS_STORED);
+  private static final TokenMapEmbedding STEP =
+      TokenMapEmbedding.ofResolution(PICTURE, Tiles.AS_STORED);
   private static final float ZERO = 128 * (1f / 255);
 
   @TempDir static Path folder;
@@ -54,7 +55,7 @@ class TokenMapEmbeddingTest {
   @Test
   void bothOfTwoThreadsEncodeEvenTheMostTiles() throws IOException {
     ComputeThreads before = new ComputeThreads(2).install();
-    TokenMapEmbedding largest = new TokenMapEmbedding(ItemShape.of(1260, 1260, 3), 1260);
+    TokenMapEmbedding largest = TokenMapEmbedding.ofResolution(ItemShape.of(1260, 1260, 3), 1260);
     try (Embedder embedder = largest.open(new TinyWeights(folder))) {
       assertThat(embedder.maxBatchSize()).isEqualTo(2);
     } finally {
@@ -83,10 +84,10 @@ class TokenMapEmbeddingTest {
       System.arraycopy(picture, (1036 * row + 518) * 3, upperRight, 518 * row * 3, 518 * 3);
     }
 
-    float[] map = embed(new TokenMapEmbedding(wide, 1036), picture);
+    float[] map = embed(TokenMapEmbedding.ofResolution(wide, 1036), picture);
 
-    float[] tile = embed(new TokenMapEmbedding(ItemShape.of(14, 518, 3), 518), upperRight);
-    float[] overview = embed(new TokenMapEmbedding(wide, 518), picture);
+    float[] tile = embed(TokenMapEmbedding.ofResolution(ItemShape.of(14, 518, 3), 518), upperRight);
+    float[] overview = embed(TokenMapEmbedding.ofResolution(wide, 518), picture);
     // Column 41 of the map is column 4 of the tile, and lies between 20 and 21 of the overview.
     for (int channel = 0; channel < 384; channel++) {
       float[] parts = {
@@ -103,7 +104,7 @@ class TokenMapEmbeddingTest {
   void onlyAnotherViewOfThePictureHasAnotherId() {
     assertThat(STEP.id())
         .isEqualTo("dinov2-small/tokens1/28x56x3")
-        .isEqualTo(new TokenMapEmbedding(PICTURE, 56).id())
-        .isNotEqualTo(new TokenMapEmbedding(PICTURE, 112).id());
+        .isEqualTo(TokenMapEmbedding.ofResolution(PICTURE, 56).id())
+        .isNotEqualTo(TokenMapEmbedding.ofResolution(PICTURE, 112).id());
   }
 }

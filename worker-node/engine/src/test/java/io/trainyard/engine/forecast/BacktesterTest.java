@@ -23,7 +23,7 @@ class BacktesterTest {
   private static final int DAYS = 200;
   private static final int CUTOFF = 160;
   private static final int HORIZON = 7;
-  private static final TimeStep STEP = new TimeStep(TimeStep.Unit.DAY, 1, 0, 1);
+  private static final TimeStep STEP = TimeStep.of(TimeStep.Unit.DAY, 1, 0, 1);
 
   /** Sales with a week, and visitors whose future nobody knows. */
   private static List<Series> shops(int count, int changedFrom) {
@@ -54,7 +54,9 @@ class BacktesterTest {
             List.of("shop"),
             "sales",
             false,
-            List.of(new ForecastSource.Input("visitors", null, false))),
+            List.of(new ForecastSource.Input("visitors", null, false)),
+            null,
+            Map.of()),
         STEP,
         HORIZON,
         CUTOFF,

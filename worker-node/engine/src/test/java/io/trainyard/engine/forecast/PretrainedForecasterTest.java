@@ -10,6 +10,7 @@ import io.trainyard.engine.encoder.ChronosTokens;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -37,11 +38,13 @@ class PretrainedForecasterTest {
             false,
             inputs.stream()
                 .map(in -> new ForecastSource.Input("x", null, in.length > values.length))
-                .toList());
+                .toList(),
+            null,
+            Map.of());
     List<ChronosTokens> asked = new ArrayList<>();
     new PretrainedForecaster(
             source,
-            new TimeStep(TimeStep.Unit.DAY, 1, 0, 1),
+            TimeStep.of(TimeStep.Unit.DAY, 1, 0, 1),
             horizon,
             groups -> {
               asked.addAll(groups);

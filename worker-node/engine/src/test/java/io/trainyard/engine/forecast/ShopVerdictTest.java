@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ShopVerdictTest {
   private static final int HORIZON = 14;
   private static final int TESTED = 8 * HORIZON;
-  private static final TimeStep DAYS = new TimeStep(TimeStep.Unit.DAY, 1, 0, 1);
+  private static final TimeStep DAYS = TimeStep.of(TimeStep.Unit.DAY, 1, 0, 1);
 
   /** The mean of the last four weeks. */
   private static final Forecaster LEVEL =
@@ -55,10 +55,18 @@ class ShopVerdictTest {
   }
 
   private static ForecastPreparation model(List<Series> all, ReadingOptions.Combine combine) {
-    ReadingOptions asked = new ReadingOptions(null, null, null, null, null);
+    ReadingOptions asked = new ReadingOptions(null, null, null, null, null, null);
     SeriesReading reading =
         new SeriesReading(
-            asked, combine, ReadingOptions.Missing.UNKNOWN, false, List.of(), null, null);
+            asked,
+            combine,
+            ReadingOptions.Missing.UNKNOWN,
+            false,
+            List.of(),
+            null,
+            null,
+            null,
+            null);
     int cutoff = all.get(0).length() - TESTED;
     return new ForecastPreparation(
         new ForecastSource(
@@ -316,7 +324,7 @@ class ShopVerdictTest {
     ForecastPreparation model =
         new ForecastPreparation(
             days.source(),
-            new TimeStep(TimeStep.Unit.DAY, 7, 4, 1),
+            TimeStep.of(TimeStep.Unit.DAY, 7, 4, 1),
             HORIZON,
             weeks,
             days.scaling(),

@@ -35,7 +35,7 @@ class DetectionNetworkTest {
           PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("YOLO"));
 
   private static Hyperparameters settings(String layers, String optimizer) {
-    return new Hyperparameters(1, 3, 0.01, 1)
+    return Hyperparameters.of(1, 3, 0.01, 1)
         .with(HyperparameterCatalog.UNITS, List.of(9, 9, 17))
         .with(HyperparameterCatalog.LAYERS, layers)
         .with(HyperparameterCatalog.OPTIMIZER, optimizer);
@@ -60,7 +60,7 @@ class DetectionNetworkTest {
                             .toLabel(PictureBoxes.valuesFor(1))));
     double[] values = labels.toArray();
     ChunkCodec codec =
-        new ChunkCodec(
+        ChunkCodec.of(
             TOKENS, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Floats(values.length / 3));
     ByteBuffer raw =
         ByteBuffer.allocate(values.length * Double.BYTES + 3 * TOKENS.size() * Float.BYTES);

@@ -67,7 +67,7 @@ class LayerProbeTest {
             3,
             tabular ? Map.of("recipe", recipe, "units", List.of(9)) : Map.of("units", List.of(9)));
     NetworkLayout layout =
-        new NetworkLayout(
+        NetworkLayout.of(
             model,
             model == ModelType.LSTM ? ItemShape.of(2, 90) : ItemShape.of(7),
             new ClassificationTarget(3, 0),

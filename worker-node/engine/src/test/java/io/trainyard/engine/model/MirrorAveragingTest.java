@@ -82,7 +82,7 @@ class MirrorAveragingTest {
   }
 
   private static String readmeBeforeProgram(Hyperparameters settings) {
-    var preparation = new PicturePreparation(PicturePreparation.Fit.PAD);
+    var preparation = PicturePreparation.of(PicturePreparation.Fit.PAD);
     String readme = ModelReadme.of(provenance(ModelType.CNN, settings, preparation));
     return readme.substring(0, readme.indexOf("```"));
   }

@@ -92,7 +92,7 @@ class ModelFileTest {
         List.of(28, 28),
         10,
         List.of("0", "1", "2", "3", "4", "5", "6", "7", "8", "9"),
-        new Hyperparameters(1, 8, 0.001, RandomBatches.SEED),
+        Hyperparameters.of(1, 8, 0.001, RandomBatches.SEED),
         1,
         3,
         SoftwareVersions.current(),

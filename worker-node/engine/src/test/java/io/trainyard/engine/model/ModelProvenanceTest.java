@@ -19,7 +19,7 @@ class ModelProvenanceTest {
   @ParameterizedTest
   @CsvSource({"resnet18, 20000x20000x3", "resnet18, 8x8x2", "dinov2-small, 64", "minilm, 8x8x3"})
   void refusesItemsThatAreNoPicturesForItsEncoder(String encoder, String shape) {
-    assertImpossible(encoder, shape, new PicturePreparation(PicturePreparation.Fit.PAD));
+    assertImpossible(encoder, shape, PicturePreparation.of(PicturePreparation.Fit.PAD));
   }
 
   @ParameterizedTest
@@ -36,7 +36,9 @@ class ModelProvenanceTest {
         Collections.nCopies(texts, new TextColumn("a", "", true, bytes, mean));
 
     assertImpossible(
-        encoder, shape, new TablePreparation(List.of(), List.of(), true, null, null, columns));
+        encoder,
+        shape,
+        new TablePreparation(List.of(), List.of(), true, null, null, columns, null, null, null));
   }
 
   private static void assertImpossible(String encoder, String shape, Preparation preparation) {

@@ -98,7 +98,8 @@ class ModelReadmeTest {
     TablePreparation preparation =
         new TablePreparation(
             List.of(
-                new CategoryInput("sex", List.of("male", "female", ""), "", List.of(), "male"),
+                new CategoryInput(
+                    "sex", List.of("male", "female", ""), "", List.of(), "male", List.of(), null),
                 withParts(
                     "extras", CellPart.flag(Kind.ITEM, 0, "tv"), CellPart.flag(Kind.ITEM, 0, "c")),
                 withParts(
@@ -118,15 +119,21 @@ class ModelReadmeTest {
                     3e8,
                     List.of(),
                     "1",
-                    List.of(DerivedInput.values())),
+                    List.of(DerivedInput.values()),
+                    null),
                 number("at", NumericColumnFormat.TIME, 0, 40_000, 20_000)),
             List.of("name", "sex", "age", "fare", "alone", "boarded", "at", "survived"),
             true,
-            "survived");
+            "survived",
+            null,
+            List.of(),
+            null,
+            null,
+            null);
     TrainedModel first = untrained(List.of(preparation.itemSize()), preparation);
     Network second =
-        Network.initialise(first.network().layout(), new Hyperparameters(1, 8, 0.001, 99));
-    ModelProvenance calibrated = first.provenance().with(new Calibration(0.6, null, null));
+        Network.initialise(first.network().layout(), Hyperparameters.of(1, 8, 0.001, 99));
+    ModelProvenance calibrated = first.provenance().with(Calibration.of(0.6, null, null));
     TrainedModel model = new TrainedModel(List.of(first.network(), second), calibrated);
     Path file = folder.resolve("model.zip");
     TestModels.write(model, file);
@@ -227,7 +234,7 @@ class ModelReadmeTest {
 
   private static NumberInput number(
       String name, NumericColumnFormat syntax, double fill, double mean, double deviation) {
-    return new NumberInput(name, syntax, fill, mean, deviation, List.of(), "1");
+    return new NumberInput(name, syntax, fill, mean, deviation, List.of(), "1", List.of(), null);
   }
 
   private static Map<String, String> row(String... cells) {
@@ -240,7 +247,7 @@ class ModelReadmeTest {
   @ValueSource(ints = {1, 3})
   void theProgramForPicturesPreparesThemLikeAPrediction(int channels) throws Exception {
     List<Integer> shape = channels == 1 ? List.of(12, 16) : List.of(12, 16, 3);
-    PicturePreparation preparation = new PicturePreparation(PicturePreparation.Fit.PAD);
+    PicturePreparation preparation = PicturePreparation.of(PicturePreparation.Fit.PAD);
     TrainedModel model = untrained(shape, preparation);
     Path file = folder.resolve("model.zip");
     TestModels.write(model, file);
@@ -319,7 +326,7 @@ class ModelReadmeTest {
 
   /** Random weights tell items apart as well as trained ones. */
   private static TrainedModel untrained(List<Integer> shape, Preparation preparation) {
-    Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 7);
+    Hyperparameters settings = Hyperparameters.of(1, 8, 0.001, 7);
     ModelProvenance provenance = provenance(ModelType.MLP, shape, settings, preparation);
     return new TrainedModel(List.of(Network.initialise(provenance.layout(), settings)), provenance);
   }

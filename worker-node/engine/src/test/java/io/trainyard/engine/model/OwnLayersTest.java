@@ -124,7 +124,7 @@ class OwnLayersTest {
             : NetworkArchitecture.forRecordings(model, settings).orElseThrow();
 
     compareSteps(
-        new NetworkLayout(model, item, new ClassificationTarget(3, 0), architecture), settings, 40);
+        NetworkLayout.of(model, item, new ClassificationTarget(3, 0), architecture), settings, 40);
   }
 
   @Test

@@ -22,7 +22,7 @@ final class RandomBatches {
 
   /** Hyperparameters with the default layers. */
   static Hyperparameters settings(double learningRate, long seed) {
-    return new Hyperparameters(1, 16, learningRate, seed);
+    return Hyperparameters.of(1, 16, learningRate, seed);
   }
 
   /** Returns random items with random labels, which depend only on the given number. */

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.architecture.NetworkArchitecture;
@@ -26,7 +27,7 @@ class RegressionTrainingTest {
           20,
           new NumberLabel.Levels(0, 100, 20, 10),
           new NumberLabel.Targets(0, 100, null, 20, 10));
-  private static final RegressionTarget NUMBERS = new RegressionTarget(LABEL);
+  private static final RegressionTarget NUMBERS = RegressionTarget.of(LABEL, Sums.TYPICAL);
 
   private static Batch batch(double... values) {
     Batch batch = new Batch(values.length, new int[] {0});
@@ -49,7 +50,7 @@ class RegressionTrainingTest {
             7L,
             Map.of("optimizer", "sgd", "recipe", recipe, "units", List.of(40, 20)));
     NetworkLayout layout =
-        new NetworkLayout(
+        NetworkLayout.of(
             ModelType.MLP,
             ItemShape.of(1),
             RegressionTarget.of(skewed, prediction),

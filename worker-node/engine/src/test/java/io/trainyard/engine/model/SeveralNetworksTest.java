@@ -45,7 +45,7 @@ class SeveralNetworksTest {
 
   @Test
   void predictsTheSameAfterWritingAndReading() throws IOException {
-    TrainedModel calibrated = model.with(model.provenance().with(new Calibration(0.5, null, null)));
+    TrainedModel calibrated = model.with(model.provenance().with(Calibration.of(0.5, null, null)));
     Path file = written(calibrated);
 
     assertThat(ModelFile.check(file).networkCount()).isEqualTo(3);

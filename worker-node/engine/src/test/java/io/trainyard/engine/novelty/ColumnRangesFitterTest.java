@@ -21,17 +21,34 @@ class ColumnRangesFitterTest {
   private static final TablePreparation PETALS =
       table(
           List.of(
-              new CategoryInput("colour", List.of("red", "blue"), "red", List.of(), "red"),
+              new CategoryInput(
+                  "colour", List.of("red", "blue"), "red", List.of(), "red", List.of(), null),
               number("length", 3.7, 1.7)));
 
   private static InputColumn number(String name, double mean, double deviation) {
     return new NumberInput(
-        name, NumericColumnFormat.DECIMAL_POINT, mean, mean, deviation, List.of(), "1");
+        name,
+        NumericColumnFormat.DECIMAL_POINT,
+        mean,
+        mean,
+        deviation,
+        List.of(),
+        "1",
+        List.of(),
+        null);
   }
 
   private static TablePreparation table(List<InputColumn> columns) {
     return new TablePreparation(
-        columns, columns.stream().map(InputColumn::name).toList(), true, null);
+        columns,
+        columns.stream().map(InputColumn::name).toList(),
+        true,
+        null,
+        null,
+        List.of(),
+        null,
+        null,
+        null);
   }
 
   private static float[] petal(String colour, double length) {

@@ -148,7 +148,7 @@ class CalibratedExportTest {
         CalibratedModel.of(
             ModelType.LSTM,
             PICTURE,
-            new PicturePreparation(PicturePreparation.Fit.PAD),
+            PicturePreparation.of(PicturePreparation.Fit.PAD),
             training,
             folder);
     List<byte[]> pictures = IntStream.range(0, 45).mapToObj(this::picture).toList();

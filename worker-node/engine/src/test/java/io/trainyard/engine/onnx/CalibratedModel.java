@@ -48,7 +48,7 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
             .mapToObj(
                 seed ->
                     TrainedSamples.train(
-                        type, shape, 2, preparation, new Hyperparameters(1, 16, 0.001, seed)))
+                        type, shape, 2, preparation, Hyperparameters.of(1, 16, 0.001, seed)))
             .toList();
     ModelProvenance provenance = members.get(0).provenance();
     TrainedModel both =
@@ -65,7 +65,7 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
     List<HeldOutPrediction> heldOut =
         Collections.nCopies(
             8,
-            new HeldOutPrediction(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
+            HeldOutPrediction.of(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
     Path file = folder.resolve("model.zip");
     TestModels.write(ModelCalibrator.calibrate(both, job, heldOut, () -> {}), file);
     return new CalibratedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));
@@ -81,7 +81,7 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
     }
     return new InMemorySplitData(
         List.of(
-            new ChunkCodec(shape, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(2))
+            ChunkCodec.of(shape, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(2))
                 .unpack(raw.array())));
   }
 

@@ -67,7 +67,8 @@ record EncodedSample(
     photo.getRaster().setDataElements(0, 0, 250, 300, pixels);
     Path file = folder.resolve("photo.png");
     ImageIO.write(photo, "png", file.toFile());
-    PicturePreparation preparation = new PicturePreparation(Fit.PAD, null, number);
+    PicturePreparation preparation =
+        new PicturePreparation(Fit.PAD, null, number, null, null, null, null);
     byte[] item =
         PredictionItem.of(
                 Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
@@ -134,7 +135,7 @@ record EncodedSample(
 
   /** Writes a clip that is shorter than the model's items. */
   static EncodedSample clip(String encoder, Path folder) throws IOException {
-    SoundPreparation preparation = new SoundPreparation(2 * SoundPreparation.RATE, null);
+    SoundPreparation preparation = new SoundPreparation(2 * SoundPreparation.RATE, null, null);
     float[] item = SampleItems.clip(20_000, preparation.samples(), 1);
     Files.write(folder.resolve("clip.wav"), PlainWav.of(Arrays.copyOf(item, 20_000)));
     return new EncodedSample(
@@ -154,7 +155,8 @@ record EncodedSample(
             new TextColumn("title", "``` {size} Größe", true, 14, 9),
             new TextColumn("body", String.join(" ", SampleItems.TEXTS), true, 4096, 200));
     TableSample example = TableSample.ofExample(others);
-    TablePreparation table = new TablePreparation(others, List.of(), true, null, null, columns);
+    TablePreparation table =
+        new TablePreparation(others, List.of(), true, null, null, columns, null, null, null);
     float[] cells =
         others.isEmpty()
             ? new float[0]
@@ -191,10 +193,10 @@ record EncodedSample(
     boolean classes = NumberLabel.of(preparation) == null;
     ModelProvenance provenance =
         TrainedSamples.provenance(ModelType.MLP, shape, classes ? 4 : 1, preparation, settings);
-    Network other = Network.initialise(provenance.layout(), new Hyperparameters(1, 16, 0.001, 8L));
+    Network other = Network.initialise(provenance.layout(), Hyperparameters.of(1, 16, 0.001, 8L));
     return new TrainedModel(
         List.of(Network.initialise(provenance.layout(), settings), other),
-        classes ? provenance.with(new Calibration(0.7, null, null)) : provenance);
+        classes ? provenance.with(Calibration.of(0.7, null, null)) : provenance);
   }
 
   /** Trainyard's own answer. */

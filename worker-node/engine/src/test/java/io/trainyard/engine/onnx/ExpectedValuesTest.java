@@ -69,13 +69,23 @@ class ExpectedValuesTest {
       new TablePreparation(
           List.of(
               new InputColumn.NumberInput(
-                  "power", NumericColumnFormat.DECIMAL_POINT, 1, 0, 1, List.of(), "1")),
+                  "power",
+                  NumericColumnFormat.DECIMAL_POINT,
+                  1,
+                  0,
+                  1,
+                  List.of(),
+                  "1",
+                  List.of(),
+                  null)),
           List.of("power", "cost"),
           true,
           "cost",
           ",",
           List.of(),
-          COST);
+          COST,
+          null,
+          null);
 
   private record Trained(TrainedModel model, Sums sums) {
     PredictedNumber at(double power) {
@@ -113,7 +123,7 @@ class ExpectedValuesTest {
     raw.putDouble(0, raw.getDouble(0) + loss);
     return new InMemorySplitData(
         List.of(
-            new ChunkCodec(SHAPE, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Floats(1))
+            ChunkCodec.of(SHAPE, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Floats(1))
                 .unpack(raw.array())));
   }
 
@@ -178,7 +188,7 @@ class ExpectedValuesTest {
   @Test
   void theVerdictSaysWhetherTheyAddUp() throws IOException {
     Sums typical = train(Sums.TYPICAL).sums();
-    Estimate errors = new Estimate("error", 450, 420, 490, 480, 4000, null, null);
+    Estimate errors = Estimate.of("error", 450, 420, 490, 480, 4000, null, null);
 
     assertThat(typical.share()).isLessThan(0.2);
     assertThat(errors.withSums(typical).sentence())

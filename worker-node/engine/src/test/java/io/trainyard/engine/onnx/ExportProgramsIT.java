@@ -106,7 +106,7 @@ class ExportProgramsIT {
     }
     Path file = folder.resolve("picture.png");
     ImageIO.write(picture, "png", file.toFile());
-    PicturePreparation preparation = new PicturePreparation(fit);
+    PicturePreparation preparation = PicturePreparation.of(fit);
     TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
     export(model, preparation);
 
@@ -128,7 +128,7 @@ class ExportProgramsIT {
     }
     Path file = folder.resolve("picture.png");
     ImageIO.write(picture, "png", file.toFile());
-    PicturePreparation preparation = new PicturePreparation(Fit.DRAWING);
+    PicturePreparation preparation = PicturePreparation.of(Fit.DRAWING);
     TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
     export(model, preparation);
 
@@ -162,7 +162,7 @@ class ExportProgramsIT {
             new PictureStyle.Place(new Measure(1, 1, 1, false), middle, middle, false),
             false);
     PicturePreparation preparation =
-        new PicturePreparation(Fit.DRAWING).with(lines ? mnist : objects);
+        PicturePreparation.of(Fit.DRAWING).with(lines ? mnist : objects);
     TrainedModel model = TrainedSamples.train(ModelType.CNN, shape, 5, null);
     export(model, preparation);
 

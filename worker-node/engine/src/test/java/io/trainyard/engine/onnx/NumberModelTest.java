@@ -13,6 +13,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
@@ -63,13 +64,24 @@ class NumberModelTest {
   private static final TablePreparation TABLE =
       new TablePreparation(
           List.of(
-              new NumberInput("size", NumericColumnFormat.DECIMAL_POINT, 1, 0, 1, List.of(), "1")),
+              new NumberInput(
+                  "size",
+                  NumericColumnFormat.DECIMAL_POINT,
+                  1,
+                  0,
+                  1,
+                  List.of(),
+                  "1",
+                  List.of(),
+                  null)),
           List.of("size", "price"),
           true,
           "price",
           ",",
           List.of(),
-          PRICE);
+          PRICE,
+          null,
+          null);
   private static final Hyperparameters SETTINGS =
       new Hyperparameters(6, 32, 0.003, 7L, Map.of("keep", "best", "classWeights", "balanced"));
 
@@ -131,14 +143,15 @@ class NumberModelTest {
                     .putFloat((float) size));
     return new InMemorySplitData(
         List.of(
-            new ChunkCodec(
+            ChunkCodec.of(
                     SHAPE, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Level(PRICE.levels()))
                 .unpack(raw.array())));
   }
 
   private static PredictedNumber predict(TrainedModel model, double size) {
     float answer = model.predict(List.of(new float[] {(float) size}))[0][0];
-    return new RegressionTarget(PRICE).prediction(answer, model.provenance().rangeMargin());
+    return RegressionTarget.of(PRICE, Sums.TYPICAL)
+        .prediction(answer, model.provenance().rangeMargin());
   }
 
   @Test

@@ -67,7 +67,7 @@ class OnnxConverterTest {
     OnnxAnswers answers =
         OnnxAnswers.of(
             model,
-            new PicturePreparation(PicturePreparation.Fit.PAD),
+            PicturePreparation.of(PicturePreparation.Fit.PAD),
             Map.of("pictures", pictures(shape, items)));
 
     answers.assertLike(TestModels.predict(model, items), model);
@@ -88,7 +88,7 @@ class OnnxConverterTest {
     OnnxAnswers answers =
         OnnxAnswers.of(
             model,
-            new PicturePreparation(PicturePreparation.Fit.PAD),
+            PicturePreparation.of(PicturePreparation.Fit.PAD),
             Map.of("pictures", pictures(own.item(), items)));
 
     float[][] expected = TestModels.predict(model, items);
@@ -134,7 +134,15 @@ class OnnxConverterTest {
   void takesDatesInAnyUnitButLeavesOtherLargeNumbers() throws Exception {
     InputColumn date =
         new InputColumn.NumberInput(
-            "date", NumericColumnFormat.DATE_YEAR_FIRST, 1.7e9, 1.7e9, 1e7, List.of(), "1");
+            "date",
+            NumericColumnFormat.DATE_YEAR_FIRST,
+            1.7e9,
+            1.7e9,
+            1e7,
+            List.of(),
+            "1",
+            List.of(),
+            null);
     TableSample table =
         TableSample.of(ITEMS, List.of(date, TableSample.number("debt", 2e12, 1e11)));
     TrainedModel model = table.train();

@@ -27,7 +27,7 @@ class OnnxMemoryTest {
             ItemShape.of(128, 128, 3),
             10,
             null,
-            new Hyperparameters(1, 16, 0.001, 7L));
+            Hyperparameters.of(1, 16, 0.001, 7L));
     int bytes = Math.toIntExact(provenance.layout().parameterCount() * Float.BYTES);
     ModelParameters model =
         new ModelParameters(
@@ -48,7 +48,7 @@ class OnnxMemoryTest {
     long before = threads.getCurrentThreadAllocatedBytes();
     OnnxPackage.write(
         model,
-        new PicturePreparation(Fit.PAD),
+        PicturePreparation.of(Fit.PAD),
         TrainedSamples.NO_WEIGHTS,
         OutputStream.nullOutputStream());
     return threads.getCurrentThreadAllocatedBytes() - before;

@@ -47,7 +47,7 @@ class OnnxPackageTest {
     for (int i = 0; i < 40 * 20; i++) {
       picture.setRGB(i % 40, i / 40, random.nextInt());
     }
-    assertPreparedAlike(picture, shape, new PicturePreparation(Fit.PAD));
+    assertPreparedAlike(picture, shape, PicturePreparation.of(Fit.PAD));
   }
 
   @Test
@@ -55,7 +55,10 @@ class OnnxPackageTest {
     BufferedImage picture = new BufferedImage(17, 12, BufferedImage.TYPE_USHORT_GRAY);
     picture.getRaster().setPixels(0, 0, 17, 12, new Random(3).ints(17 * 12, 0, 4500).toArray());
 
-    assertPreparedAlike(picture, ItemShape.of(12, 17), new PicturePreparation(Fit.PAD, 4095));
+    assertPreparedAlike(
+        picture,
+        ItemShape.of(12, 17),
+        new PicturePreparation(Fit.PAD, 4095, null, null, null, null, null));
   }
 
   /** An image with a palette, as programs save small drawings: the first colour is the paper. */
@@ -70,7 +73,7 @@ class OnnxPackageTest {
     for (int x = 4; x < 13; x++) {
       picture.getRaster().setSample(x, 5, 0, 1);
     }
-    assertPreparedAlike(picture, shape, new PicturePreparation(fit));
+    assertPreparedAlike(picture, shape, PicturePreparation.of(fit));
   }
 
   private void assertPreparedAlike(

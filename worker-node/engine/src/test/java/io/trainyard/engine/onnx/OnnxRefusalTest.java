@@ -36,7 +36,7 @@ class OnnxRefusalTest {
   void aKindRefusesWithItsSentenceBeforeAnythingIsWritten() {
     ModelProvenance provenance =
         TrainedSamples.provenance(
-            ModelType.MLP, ItemShape.of(4), 2, null, new Hyperparameters(1, 16, 0.001, 7L));
+            ModelType.MLP, ItemShape.of(4), 2, null, Hyperparameters.of(1, 16, 0.001, 7L));
     ModelParameters model = new ModelParameters(provenance, List.of(), List.of(), null, null, null);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 

@@ -66,7 +66,8 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
       all.add(row);
     }
     List<String> names = columns.stream().map(InputColumn::name).toList();
-    return new TableSample(new TablePreparation(columns, names, true, null), all);
+    return new TableSample(
+        new TablePreparation(columns, names, true, null, null, List.of(), null, null, null), all);
   }
 
   static NumberInput number(String name, double mean, double deviation) {
@@ -77,13 +78,16 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
         mean,
         deviation,
         List.of(),
-        "1");
+        "1",
+        List.of(),
+        null);
   }
 
   /** The dates lie between 1843 and 2097. */
   static List<InputColumn> withDerivedInputs() {
     return List.of(
-        new CategoryInput("pool", List.of("good", "fair", ""), "", List.of(), "good"),
+        new CategoryInput(
+            "pool", List.of("good", "fair", ""), "", List.of(), "good", List.of(), null),
         new NumberInput(
             "age",
             NumericColumnFormat.DECIMAL_POINT,
@@ -92,7 +96,8 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
             12,
             List.of(),
             "1",
-            List.of(DerivedInput.GAP)),
+            List.of(DerivedInput.GAP),
+            null),
         number("size", 5, 2),
         withParts(
             "extras", "wifi|pool", item("wifi"), item("pool"), item("c++"), item("f\u00F6hn")),
@@ -112,7 +117,8 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
             2e9,
             List.of(),
             "2024-01-01",
-            List.of(DerivedInput.values())));
+            List.of(DerivedInput.values()),
+            null));
   }
 
   private static CategoryInput withParts(String name, String value, CellPart... parts) {
@@ -124,7 +130,8 @@ record TableSample(TablePreparation preparation, List<Map<String, Object>> rows)
   }
 
   static CategoryInput category(String name, String... values) {
-    return new CategoryInput(name, List.of(values), values[1], List.of(), values[0]);
+    return new CategoryInput(
+        name, List.of(values), values[1], List.of(), values[0], List.of(), null);
   }
 
   private static Object cell(InputColumn column, SplittableRandom random, int gapsIn) {

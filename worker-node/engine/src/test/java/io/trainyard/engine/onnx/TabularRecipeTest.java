@@ -74,7 +74,9 @@ class TabularRecipeTest {
           null,
           ",",
           List.of(),
-          LABEL);
+          LABEL,
+          null,
+          null);
   private static final Hyperparameters SETTINGS =
       new Hyperparameters(
           20,
@@ -117,7 +119,7 @@ class TabularRecipeTest {
     }
     return new InMemorySplitData(
         List.of(
-            new ChunkCodec(
+            ChunkCodec.of(
                     SHAPE, NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.Level(LABEL.levels()))
                 .unpack(raw.array())));
   }

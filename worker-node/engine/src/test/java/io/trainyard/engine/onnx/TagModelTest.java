@@ -61,7 +61,16 @@ class TagModelTest {
   private static final TablePreparation TABLE =
       new TablePreparation(
           List.of(
-              new NumberInput("size", NumericColumnFormat.DECIMAL_POINT, 1, 0, 1, List.of(), "1")),
+              new NumberInput(
+                  "size",
+                  NumericColumnFormat.DECIMAL_POINT,
+                  1,
+                  0,
+                  1,
+                  List.of(),
+                  "1",
+                  List.of(),
+                  null)),
           List.of("size", "tags"),
           true,
           "tags",
@@ -104,7 +113,7 @@ class TagModelTest {
     }
     return new InMemorySplitData(
         List.of(
-            new ChunkCodec(SHAPE, NumberFormat.FLOAT, TextSlots.NONE, codec).unpack(raw.array())));
+            ChunkCodec.of(SHAPE, NumberFormat.FLOAT, TextSlots.NONE, codec).unpack(raw.array())));
   }
 
   private static String predict(TrainedModel model, float size) {

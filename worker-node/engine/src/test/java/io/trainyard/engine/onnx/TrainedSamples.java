@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Trains small networks on random items, so that their answers differ from item to item. */
 final class TrainedSamples {
-  private static final Hyperparameters HYPERPARAMETERS = new Hyperparameters(1, 16, 0.001, 7L);
+  private static final Hyperparameters HYPERPARAMETERS = Hyperparameters.of(1, 16, 0.001, 7L);
   private static final int ITERATIONS = 10;
 
   static final WeightsSource NO_WEIGHTS =

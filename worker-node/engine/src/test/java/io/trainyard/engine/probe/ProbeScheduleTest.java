@@ -35,7 +35,7 @@ class ProbeScheduleTest {
       })
   void theLongestRunStaysWithinOneMegabyteAndAShortOneHasSamples(String layers, int times) {
     Hyperparameters settings =
-        new Hyperparameters(1, 16, 0.01, 1)
+        Hyperparameters.of(1, 16, 0.01, 1)
             .with(
                 HyperparameterCatalog.LAYERS,
                 String.join(", ", Collections.nCopies(times, layers)));

@@ -35,7 +35,7 @@ class MultiLabelTargetTest {
   }
 
   private static HeldOutPrediction held(Split split, int red, int big, float... outputs) {
-    return new HeldOutPrediction(split, 0, new double[] {red, big}, outputs);
+    return HeldOutPrediction.of(split, 0, new double[] {red, big}, outputs);
   }
 
   @Test
@@ -133,7 +133,7 @@ class MultiLabelTargetTest {
     HeldOutPrediction validation = held(Split.VALIDATION, 1, 0, 0.9f, 0.1f);
     List<HeldOutPrediction> all = List.of(validation, held(Split.TEST, 1, 1, 0.3f, 0.3f));
     Calibration low =
-        new Calibration(null, null, List.of(new PlattScaling(1, 0, 0.2f), PlattScaling.NONE));
+        Calibration.of(null, null, List.of(new PlattScaling(1, 0, 0.2f), PlattScaling.NONE));
 
     assertThat(TWO.calibrate(all)).isEqualTo(TWO.calibrate(List.of(validation)));
     assertThat(TWO.calibratedTestResult(TWO.evaluate(all), all, low).score().value())
@@ -165,7 +165,7 @@ class MultiLabelTargetTest {
     for (int round = 0; round < 40; round++) {
       List<HeldOutPrediction> few = weakPredictions(random, 40);
       Scorer scorer =
-          target.scorer(names, new Calibration(null, null, MultiLabelCalibrator.fit(few)));
+          target.scorer(names, Calibration.of(null, null, MultiLabelCalibrator.fit(few)));
       double onNewItems = f1(scorer, weakPredictions(random, 1000));
       flattery += (f1(scorer, few) - onNewItems) / 40;
       error += (scorer.estimate(scorer.scoreHeldOut(few), 40).value() - onNewItems) / 40;
@@ -194,7 +194,7 @@ class MultiLabelTargetTest {
         label[tag] = random.nextInt(5) == 0 ? 1 : 0;
         outputs[tag] = (float) (0.2 + 0.1 * label[tag] + 0.3 * random.nextDouble());
       }
-      predictions.add(new HeldOutPrediction(Split.TRAINING, item, label, outputs));
+      predictions.add(HeldOutPrediction.of(Split.TRAINING, item, label, outputs));
     }
     return predictions;
   }

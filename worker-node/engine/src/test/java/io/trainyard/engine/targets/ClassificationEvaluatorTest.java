@@ -15,7 +15,7 @@ class ClassificationEvaluatorTest {
       batch.add(new byte[1]);
       batch.labels()[batch.items() - 1] = label;
     }
-    ClassificationEvaluator results = new ClassificationEvaluator(new ClassificationTarget(2));
+    ClassificationEvaluator results = new ClassificationEvaluator(new ClassificationTarget(2, 0));
 
     results.add(batch, new float[] {0.8f, 0.2f, 0.5f, 0.5f, 0f, 1f});
     EvaluationResult score = results.result();
@@ -30,7 +30,7 @@ class ClassificationEvaluatorTest {
   void keepsTheLossFiniteForAConfidentWrongPrediction() {
     Batch batch = new Batch(1, new int[] {0});
     batch.add(new byte[1]);
-    ClassificationEvaluator results = new ClassificationEvaluator(new ClassificationTarget(2));
+    ClassificationEvaluator results = new ClassificationEvaluator(new ClassificationTarget(2, 0));
 
     results.add(batch, new float[] {0f, 1f});
 

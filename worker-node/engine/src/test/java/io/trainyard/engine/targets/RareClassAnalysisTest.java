@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RareClassAnalysisTest {
   private static final List<String> NAMES = List.of("a", "b");
-  private static final Scorer JUDGE = new ClassificationTarget(2).scorer(NAMES, Calibration.NONE);
+  private static final Scorer JUDGE =
+      new ClassificationTarget(2, 0).scorer(NAMES, Calibration.NONE);
 
   /** Calibrated answers, whose logits have this mean and spread for the class with this number. */
   private static List<ScoredPrediction> answers(int rare, double mean, double spread) {
@@ -96,7 +97,7 @@ class RareClassAnalysisTest {
   void aRareClassLeadsOnlyOneOtherClass(String sizes, String start, String later) {
     String[] counts = sizes.split(" ", -1);
     List<String> names = IntStream.range(0, counts.length).mapToObj(String::valueOf).toList();
-    Scorer scorer = new ClassificationTarget(counts.length).scorer(names, Calibration.NONE);
+    Scorer scorer = new ClassificationTarget(counts.length, 0).scorer(names, Calibration.NONE);
     List<ScoredPrediction> all = new ArrayList<>();
     for (int label = 0; label < counts.length; label++) {
       for (int item = 0; item < Integer.parseInt(counts[label]); item++) {

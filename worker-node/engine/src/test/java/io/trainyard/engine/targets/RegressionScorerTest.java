@@ -3,6 +3,7 @@ package io.trainyard.engine.targets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,11 +12,12 @@ import org.junit.jupiter.api.Test;
 class RegressionScorerTest {
   private static final Scorer JUDGE =
       new RegressionScorer(
-          new RegressionTarget(
+          RegressionTarget.of(
               new NumberLabel(
                   0,
                   new NumberLabel.Levels(0, 100, 50, 20),
-                  new NumberLabel.Targets(0, 100, null, 50, 5))),
+                  new NumberLabel.Targets(0, 100, null, 50, 5)),
+              Sums.TYPICAL),
           Calibration.NONE);
 
   @Test

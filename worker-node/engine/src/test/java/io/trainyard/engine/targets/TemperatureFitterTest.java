@@ -19,10 +19,10 @@ class TemperatureFitterTest {
   /** An answer whose true probabilities are distorted by a temperature. */
   private HeldOutPrediction answer(double distortion) {
     float[] truth = {(float) (3 * random.nextGaussian()), 0, (float) random.nextGaussian()};
-    new ClassificationTarget(3).activate(truth, 0);
+    new ClassificationTarget(3, 0).activate(truth, 0);
     double draw = random.nextDouble();
     int label = draw < truth[0] ? 0 : draw < truth[0] + truth[1] ? 1 : 2;
-    return new HeldOutPrediction(
+    return HeldOutPrediction.of(
         Split.TEST, 0, new double[] {label}, TemperatureScaling.apply(truth, distortion));
   }
 
@@ -42,8 +42,7 @@ class TemperatureFitterTest {
 
     double fitted =
         TemperatureFitter.fit(
-            Collections.nCopies(
-                18, new HeldOutPrediction(Split.TEST, 0, new double[] {0}, answer)));
+            Collections.nCopies(18, HeldOutPrediction.of(Split.TEST, 0, new double[] {0}, answer)));
 
     assertThat(TemperatureScaling.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
   }
@@ -65,7 +64,7 @@ class TemperatureFitterTest {
   void certainMistakesGiveTheHighestTemperature() {
     double fitted =
         TemperatureFitter.fit(
-            List.of(new HeldOutPrediction(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
+            List.of(HeldOutPrediction.of(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
 
     assertThat(fitted)
         .isBetween(0.99 * TemperatureScaling.MAX_TEMPERATURE, TemperatureScaling.MAX_TEMPERATURE);

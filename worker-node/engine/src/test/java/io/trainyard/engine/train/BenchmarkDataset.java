@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -45,7 +47,26 @@ record BenchmarkDataset(
     int label = source.lastIndexOf('=');
     if (label >= 0) {
       UploadOptions options =
-          new UploadOptions(source.substring(label + 1), null, null, null, null, false, null, 0);
+          new UploadOptions(
+              source.substring(label + 1),
+              null,
+              null,
+              null,
+              null,
+              false,
+              null,
+              0,
+              null,
+              null,
+              Map.of(),
+              List.of(),
+              null,
+              null,
+              null,
+              null,
+              SeriesOptions.NONE,
+              null,
+              Map.of());
       DatasetFile table = file(Path.of(source.substring(0, label)));
       return TableFiles.read(table, Optional.empty(), options, staging, LIMITS);
     }
@@ -67,7 +88,7 @@ record BenchmarkDataset(
   }
 
   private static DatasetFile file(Path path) {
-    return new DatasetFile(path, String.valueOf(path.getFileName()));
+    return DatasetFile.of(path, String.valueOf(path.getFileName()));
   }
 
   private static Optional<IdxFilePaths> idxFiles(Path folder) throws IOException {

@@ -16,7 +16,7 @@ final class ChunkedSplits {
   static InMemorySplitData inMemory(IndexedItems source, PrimitiveIterator.OfLong indices)
       throws IOException {
     ChunkCodec codec =
-        new ChunkCodec(source.itemShape(), source.format(), source.texts(), source.labelCodec());
+        ChunkCodec.of(source.itemShape(), source.format(), source.texts(), source.labelCodec());
     List<Chunk> chunks = new ArrayList<>();
     codec.pack(source, indices, (raw, items) -> chunks.add(codec.unpack(raw)));
     return new InMemorySplitData(chunks);

@@ -49,7 +49,7 @@ class DivergenceTest implements TrainingListener {
   @ValueSource(longs = {31, 51, 81})
   void anExplosionEarlyInTheTrainingIsFoundWithEverySeed(long iteration) throws IOException {
     for (int seed = 1; seed <= 12; seed++) {
-      TrainingJob job = SmallJobs.of(3_200, new Hyperparameters(1, 32, 0.01, seed));
+      TrainingJob job = SmallJobs.of(3_200, Hyperparameters.of(1, 32, 0.01, seed));
 
       assertThat(train(steered(job, iteration), 1))
           .as("seed %d", seed)
@@ -74,7 +74,7 @@ class DivergenceTest implements TrainingListener {
   @ParameterizedTest
   @ValueSource(doubles = {1, 2, 3})
   void aNetworkThatOnlyGuessesAfterASpikeFailsAtTheEndOfItsEpoch(double rate) throws IOException {
-    TrainingJob job = SmallJobs.of(3_200, new Hyperparameters(3, 16, rate, 1));
+    TrainingJob job = SmallJobs.of(3_200, Hyperparameters.of(3, 16, rate, 1));
     TrainingOutcome.Stopped paused =
         (TrainingOutcome.Stopped)
             new Trainer(System::nanoTime)
@@ -142,7 +142,10 @@ class DivergenceTest implements TrainingListener {
     TrainingSnapshot kept = first.kept().orElseThrow().state();
     TrainingProgress read = Json.readStrict(Json.bytes(kept.progress()), TrainingProgress.class);
 
-    assertThat(diverged(job.resumingFrom(new TrainingSnapshot(kept.network(), read), List.of())))
+    assertThat(
+            diverged(
+                job.resumingFrom(
+                    new TrainingSnapshot(kept.network(), read, null, null), List.of())))
         .isEqualTo(first);
     assertThat(new String(Json.bytes(TrainingProgress.NONE), UTF_8)).doesNotContain("divergence");
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class HyperparameterUpdatesTest {
   private static final Set<SteerableHyperparameter> ALL =
       EnumSet.allOf(SteerableHyperparameter.class);
-  private static final Hyperparameters ASKED = new Hyperparameters(3, 32, 0.001, 5);
+  private static final Hyperparameters ASKED = Hyperparameters.of(3, 32, 0.001, 5);
   private List<HyperparameterRequest> wanted = List.of();
 
   @Test
@@ -48,7 +48,7 @@ class HyperparameterUpdatesTest {
 
     assertThat(updates.applyDue(ALL, 4, 1)).hasSize(2);
 
-    assertThat(updates.hyperparameters()).isEqualTo(new Hyperparameters(5, 32, 0.01, 5));
+    assertThat(updates.hyperparameters()).isEqualTo(Hyperparameters.of(5, 32, 0.01, 5));
     assertThat(updates.applied()).hasSize(2);
   }
 

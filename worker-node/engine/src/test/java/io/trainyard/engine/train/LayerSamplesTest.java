@@ -49,7 +49,7 @@ class LayerSamplesTest implements TrainingListener {
 
   @Test
   void batchesOfOneItemStillGiveADeadShare() throws IOException {
-    train(SmallJobs.of(40, new Hyperparameters(1, 1, 0.001, 1)), this, 1);
+    train(SmallJobs.of(40, Hyperparameters.of(1, 1, 0.001, 1)), this, 1);
 
     assertThat(samples())
         .allSatisfy(sample -> assertThat(sample.layers().get(1).deadShare()).isLessThan(0.5));

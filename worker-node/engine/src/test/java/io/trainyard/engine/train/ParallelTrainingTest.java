@@ -242,7 +242,7 @@ class ParallelTrainingTest {
 
   @Test
   void manyWorkersTrainOnFiftyItems() throws IOException {
-    Hyperparameters settings = new Hyperparameters(15, 8, 0.001, 5);
+    Hyperparameters settings = Hyperparameters.of(15, 8, 0.001, 5);
     InMemorySplitData few = digits(50, 1);
     TrainingJob job =
         TrainingJob.of(

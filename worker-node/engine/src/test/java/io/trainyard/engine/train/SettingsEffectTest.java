@@ -172,7 +172,7 @@ class SettingsEffectTest {
   }
 
   private EvaluationResult evaluate(Network network) throws IOException {
-    Evaluator result = new ClassificationTarget(10).newEvaluator();
+    Evaluator result = new ClassificationTarget(10, 0).newEvaluator();
     Batch batch = network.newBatch(256);
     try (BatchLoader items = held.inOrder()) {
       while (items.next(batch)) {

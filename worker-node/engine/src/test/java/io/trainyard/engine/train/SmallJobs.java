@@ -60,7 +60,7 @@ public final class SmallJobs {
     }
     return new InMemorySplitData(
         List.of(
-            new ChunkCodec(
+            ChunkCodec.of(
                     SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(classes))
                 .unpack(raw.array())));
   }

@@ -37,7 +37,7 @@ class SteeringTest {
                 0.01,
                 4));
     assertThat(finished.network().learningRate()).isEqualTo(0.01);
-    assertThat(finished.hyperparameters()).isEqualTo(new Hyperparameters(2, 32, 0.01, 5));
+    assertThat(finished.hyperparameters()).isEqualTo(Hyperparameters.of(2, 32, 0.01, 5));
   }
 
   @Test
@@ -187,7 +187,7 @@ class SteeringTest {
     train(1);
     TrainingJob other =
         TrainingJob.of(
-            job(1).layout(), new Hyperparameters(1, 16, 0.001, 5), digits, digits, digits);
+            job(1).layout(), Hyperparameters.of(1, 16, 0.001, 5), digits, digits, digits);
 
     assertThatThrownBy(() -> other.resumingFrom(state[0], List.of()))
         .isInstanceOf(IllegalArgumentException.class)
@@ -212,7 +212,7 @@ class SteeringTest {
     return TrainingJob.of(
         NetworkLayout.of(
             ModelType.MLP, ItemShape.of(28, 28), 10, Hyperparameters.defaultsOf(ModelType.MLP)),
-        new Hyperparameters(epochs, 32, 0.001, 5),
+        Hyperparameters.of(epochs, 32, 0.001, 5),
         digits,
         digits,
         digits);

@@ -29,7 +29,7 @@ class SyntheticDigitsIT {
             model,
             new SyntheticDigits(12_000, 1),
             new SyntheticDigits(2_000, 2),
-            new Hyperparameters(3, 64, 0.002, 42));
+            Hyperparameters.of(3, 64, 0.002, 42));
 
     assertThat(score.score().value()).isBetween(0.95, 0.9999);
   }

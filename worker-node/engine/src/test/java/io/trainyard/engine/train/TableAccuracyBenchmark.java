@@ -1,6 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
@@ -38,11 +40,31 @@ final class TableAccuracyBenchmark {
   }
 
   private static void measure(Path file, String label) throws IOException {
-    UploadOptions options = new UploadOptions(label, null, null, null, null, false, null, 0);
+    UploadOptions options =
+        new UploadOptions(
+            label,
+            null,
+            null,
+            null,
+            null,
+            false,
+            null,
+            0,
+            null,
+            null,
+            Map.of(),
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            SeriesOptions.NONE,
+            null,
+            Map.of());
     String name = String.valueOf(file.getFileName());
     try (ParsedDataset table =
         TableFiles.read(
-            new DatasetFile(file, name),
+            DatasetFile.of(file, name),
             Optional.empty(),
             options,
             Files.createTempDirectory("table-accuracy"),
@@ -100,6 +122,16 @@ final class TableAccuracyBenchmark {
             1,
             List.of(),
             table.kind(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
             null);
     return Hyperparameters.defaultsOf(ModelType.MLP, view);
   }

@@ -23,7 +23,7 @@ class TimedTrainingTest {
   private static final double RATE = 0.01;
   private static final int ITERATIONS_PER_EPOCH = 40;
   private static final Hyperparameters SETTINGS =
-      new Hyperparameters(4, 25, RATE, 5)
+      Hyperparameters.of(4, 25, RATE, 5)
           .with(HyperparameterCatalog.SCHEDULE, "linear")
           .with(HyperparameterCatalog.WARMUP_EPOCHS, 0.4);
 

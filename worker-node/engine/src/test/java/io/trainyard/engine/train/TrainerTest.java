@@ -74,7 +74,7 @@ class TrainerTest {
   }
 
   private double testSeconds(InMemorySplitData validation) throws IOException {
-    Hyperparameters settings = new Hyperparameters(1, 32, 0.001, 5);
+    Hyperparameters settings = Hyperparameters.of(1, 32, 0.001, 5);
     TrainingJob job = TrainingJob.of(layout(ModelType.MLP), settings, training, validation, held);
     TrainingOutcome outcome =
         trainer.train(job, new RecordingListener(), () -> false, SteeringSource.none());
@@ -161,7 +161,7 @@ class TrainerTest {
   void acceptsABatchLargerThanTheDataset() throws IOException {
     TrainingJob job =
         TrainingJob.of(
-            layout(ModelType.MLP), new Hyperparameters(1, 65_536, 0.001, 5), training, held, held);
+            layout(ModelType.MLP), Hyperparameters.of(1, 65_536, 0.001, 5), training, held, held);
 
     assertThat(
             trainer
@@ -176,7 +176,7 @@ class TrainerTest {
     TrainingJob job =
         TrainingJob.of(
             layout(ModelType.MLP),
-            new Hyperparameters(1, 32, 0.001, 5),
+            Hyperparameters.of(1, 32, 0.001, 5),
             training,
             new InMemorySplitData(List.of()),
             held);
@@ -200,7 +200,7 @@ class TrainerTest {
 
   private TrainingJob job(ModelType model, int epochs, double learningRate) {
     return TrainingJob.of(
-        layout(model), new Hyperparameters(epochs, 32, learningRate, 5), training, held, held);
+        layout(model), Hyperparameters.of(epochs, 32, learningRate, 5), training, held, held);
   }
 
   private static NetworkLayout layout(ModelType model) {

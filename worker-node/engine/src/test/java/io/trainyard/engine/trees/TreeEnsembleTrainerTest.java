@@ -87,7 +87,7 @@ class TreeEnsembleTrainerTest {
   void stopsBetweenTwoTrees() throws IOException {
     AtomicInteger asked = new AtomicInteger();
     TreeEnsembleTrainer grower =
-        new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(2), 1, false);
+        new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(2, 0), 1, false);
     SplitData table = table(50, 2, row -> random.nextInt(2));
 
     assertThat(grower.train(TreeKind.BOOSTED, table, 1, () -> asked.incrementAndGet() >= 20))
@@ -98,7 +98,7 @@ class TreeEnsembleTrainerTest {
   private static TreeEnsemble grow(TreeKind kind, int classes, SplitData table, boolean balanced)
       throws IOException {
     TreeEnsembleTrainer grower =
-        new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(classes), 1, balanced);
+        new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(classes, 0), 1, balanced);
     return grower.train(kind, table, 1, () -> false).orElseThrow();
   }
 
@@ -113,7 +113,7 @@ class TreeEnsembleTrainerTest {
       }
     }
     ChunkCodec codec =
-        new ChunkCodec(ItemShape.of(INPUTS), NumberFormat.FLOAT, TextSlots.NONE, labels);
+        ChunkCodec.of(ItemShape.of(INPUTS), NumberFormat.FLOAT, TextSlots.NONE, labels);
     return new InMemorySplitData(List.of(codec.unpack(raw.array())));
   }
 

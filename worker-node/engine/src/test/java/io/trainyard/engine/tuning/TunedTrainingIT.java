@@ -266,7 +266,7 @@ class TunedTrainingIT {
     IntStream.range(0, items).forEach(item -> bytes.putChar((char) (item % 2)).putFloat(item));
     return new InMemorySplitData(
         List.of(
-            new ChunkCodec(
+            ChunkCodec.of(
                     ItemShape.of(1),
                     NumberFormat.FLOAT,
                     TextSlots.NONE,

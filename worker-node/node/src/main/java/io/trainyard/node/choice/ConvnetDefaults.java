@@ -75,7 +75,7 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
     boolean decoupled = optimizer.equals("muon") || optimizer.equals("adamw");
     Hyperparameters usual = Hyperparameters.defaultsOf(ModelType.CNN, data.view());
     Hyperparameters recipe =
-        new Hyperparameters(epochs(), batchSize(usual), rate(optimizer), usual.seed())
+        Hyperparameters.of(epochs(), batchSize(usual), rate(optimizer), usual.seed())
             .with(HyperparameterCatalog.LAYERS, layers())
             .with(HyperparameterCatalog.OPTIMIZER, "muon")
             .with(

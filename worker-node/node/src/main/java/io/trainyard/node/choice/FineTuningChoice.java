@@ -54,7 +54,8 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
                 new Recommendation(
                     ModelType.MLP,
                     FineTuningRecipe.inPlaceOf(data.defaults(encoder)),
-                    ModelChoice.of(List.of(new ModelChooser(data, cluster).encodingTime(encoder)))),
+                    ModelChoice.of(List.of(new ModelChooser(data, cluster).encodingTime(encoder))),
+                    null),
                 given);
     RunSpec spec = request.toSpec(ModelType.MLP, chosen.hyperparameters());
     return spec.withChoice(chosen.because(cost(spec.hyperparameters())).choice());

@@ -70,7 +70,8 @@ public record FoldChoice(TrainingData data) {
   /** Adds folds to the defaults of a model type that the user has named. */
   Hyperparameters addTo(
       ModelType model, Hyperparameters usual, GivenSettings given, Hyperparameters effective) {
-    return addTo(new Recommendation(model, usual, ModelChoice.of(List.of())), given, effective)
+    return addTo(
+            new Recommendation(model, usual, ModelChoice.of(List.of()), null), given, effective)
         .hyperparameters();
   }
 
@@ -78,7 +79,7 @@ public record FoldChoice(TrainingData data) {
   static <T> Recommendation with(
       Recommendation chosen, HyperparameterDefinition<T> setting, T value, CodedReason why) {
     return new Recommendation(
-            chosen.model(), chosen.hyperparameters().with(setting, value), chosen.choice())
+            chosen.model(), chosen.hyperparameters().with(setting, value), chosen.choice(), null)
         .because(why);
   }
 

@@ -58,7 +58,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
     List<CodedReason> sentences = new ArrayList<>(List.of(why));
     recipes.aboutTiles(seen).ifPresent(sentences::add);
     sentences.add(encodingTime(seen));
-    return new Recommendation(ModelType.MLP, seen, ModelChoice.of(sentences));
+    return new Recommendation(ModelType.MLP, seen, ModelChoice.of(sentences), null);
   }
 
   private Recommendation follow(ModelAdvice advice, GivenSettings given) {
@@ -97,7 +97,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
 
   private static Recommendation recommend(
       ModelType model, Hyperparameters defaults, CodedReason why) {
-    return new Recommendation(model, defaults, ModelChoice.of(List.of(why)));
+    return new Recommendation(model, defaults, ModelChoice.of(List.of(why)), null);
   }
 
   private Recommendation forSetting(ModelType model, String key, GivenSettings given) {
@@ -139,7 +139,8 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
     if (pictures && data.shape().pictureChannels() == 1) {
       sentences.add(CodedReason.of(ReasonCode.CNN_MAY_BE_BETTER));
     }
-    return new Recommendation(ModelType.MLP, data.defaults(encoder), ModelChoice.of(sentences));
+    return new Recommendation(
+        ModelType.MLP, data.defaults(encoder), ModelChoice.of(sentences), null);
   }
 
   /** The sentence gets the model type as its first value. */

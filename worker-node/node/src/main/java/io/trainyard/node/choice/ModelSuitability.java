@@ -27,7 +27,7 @@ final class ModelSuitability {
       if (dataset.kind().folds() == ModelKind.Folds.ALWAYS) {
         defaults = new FoldChoice(dataset).addTo(model, defaults, GivenSettings.NONE, defaults);
       }
-      return new ModelDefaultsView(model, defaults, null);
+      return new ModelDefaultsView(model, defaults, null, null);
     } catch (TrainyardException e) {
       return new ModelDefaultsView(model, null, e.problem().detail(), e.problem().codedReason());
     }

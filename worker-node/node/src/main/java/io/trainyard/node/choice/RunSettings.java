@@ -142,7 +142,7 @@ public record RunSettings(ClusterResources cluster) {
   static RunSpec explained(RunSpec spec, UnaryOperator<Recommendation> explanation) {
     ModelChoice before = Objects.requireNonNullElse(spec.choice(), ModelChoice.of(List.of()));
     Recommendation after =
-        explanation.apply(new Recommendation(spec.model(), spec.hyperparameters(), before));
+        explanation.apply(new Recommendation(spec.model(), spec.hyperparameters(), before, null));
     return after.choice().equals(before)
         ? spec
         : spec.withChoice(after.choice()).withHyperparameters(after.hyperparameters());
@@ -213,6 +213,6 @@ public record RunSettings(ClusterResources cluster) {
                             HyperparameterCatalog.RECIPE.key())
                         : CodedReason.of(ReasonCode.CHOSE_FOR_DRAWINGS, model.name()));
     return new Recommendation(
-        model, withoutData(model, request, given), ModelChoice.of(List.of(why)));
+        model, withoutData(model, request, given), ModelChoice.of(List.of(why)), null);
   }
 }

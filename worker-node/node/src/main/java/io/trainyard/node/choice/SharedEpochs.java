@@ -37,7 +37,7 @@ record SharedEpochs(TrainingData data, TrainingTime time) {
     SharingGain.Times times = time.times(model, usual);
     Hyperparameters longer = withEpochs(model, usual, epochs, given);
     return time.seconds(model, longer) < times.aloneSeconds()
-        ? new Recommendation(model, longer, chosen.choice())
+        ? new Recommendation(model, longer, chosen.choice(), null)
             .because(CodedReason.of(ReasonCode.SHARED_EPOCHS, times.used(), epochs, usual.epochs()))
         : chosen;
   }

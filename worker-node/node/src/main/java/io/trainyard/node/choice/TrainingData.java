@@ -37,10 +37,6 @@ import java.util.function.BooleanSupplier;
  */
 public record TrainingData(
     DatasetView view, DatasetManifest manifest, BooleanSupplier mirrorSymmetric) {
-  /** For a dataset whose pictures cannot be read. */
-  public TrainingData(DatasetView view, DatasetManifest manifest) {
-    this(view, manifest, () -> false);
-  }
 
   /**
    * For a dataset of which only the manifest is known. That is enough for the size of a training.
@@ -76,7 +72,7 @@ public record TrainingData(
             /* allowedChanges= */ null,
             /* submittedBy= */ null,
             BoxLabel.of(manifest.preparation()));
-    return new TrainingData(view, manifest);
+    return new TrainingData(view, manifest, () -> false);
   }
 
   /**

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record DatasetDetails(
     String source, List<String> warnings, List<Long> classItems, @Nullable Long addedBytes) {
-  public DatasetDetails(String source, List<String> warnings, List<Long> classItems) {
-    this(source, warnings, classItems, null);
-  }
 
   public DatasetDetails {
     warnings = List.copyOf(warnings);

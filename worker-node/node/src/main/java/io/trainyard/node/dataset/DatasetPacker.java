@@ -108,7 +108,7 @@ public final class DatasetPacker {
     IndexedItems items = input.training();
     StoredOrder order = new StoredOrder(input);
     ChunkCodec codec =
-        new ChunkCodec(items.itemShape(), items.format(), items.texts(), items.labelCodec());
+        ChunkCodec.of(items.itemShape(), items.format(), items.texts(), items.labelCodec());
     SplitPacker packer =
         new SplitPacker(codec, writer, packed -> progress.stored(packed, order.items()));
     for (Split split : Split.values()) {
@@ -157,6 +157,8 @@ public final class DatasetPacker {
         groups,
         origins,
         input.training().labelCodec() instanceof LabelCodec.Floats floats ? floats.values() : null,
-        input.arrangement().splits().testDrawn() ? true : null);
+        input.arrangement().splits().testDrawn() ? true : null,
+        null,
+        null);
   }
 }

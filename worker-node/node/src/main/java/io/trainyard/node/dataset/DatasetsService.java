@@ -300,7 +300,7 @@ public final class DatasetsService implements Datasets {
 
   private Planned plan(String uploadId, ParsedDataset dataset) {
     PackedDataset packed = DatasetPacker.plan(NewDatasetItems.of(dataset, UPLOAD));
-    DatasetDetails details = new DatasetDetails(UPLOAD, List.of(), List.of());
+    DatasetDetails details = new DatasetDetails(UPLOAD, List.of(), List.of(), null);
     return new Planned(
         datasetPublisher.view(uploadId, uploadId, details, packed, false), packed.manifest());
   }
@@ -317,7 +317,7 @@ public final class DatasetsService implements Datasets {
     DatasetManifest manifest = catalog.manifest(view.id());
     try {
       Chunk first = CachedChunkSource.of(manifest, Split.TRAINING, cache).get(0);
-      return new SampleList(
+      return SampleList.of(
           view.id(), DataKinds.of(manifest).columns(), ItemSampler.pick(first, manifest));
     } catch (IOException e) {
       throw new TrainyardException(
@@ -332,7 +332,7 @@ public final class DatasetsService implements Datasets {
     ItemLookup items =
         new ItemLookup(manifest, split, blob -> Checksums.toArray(cache.read(blob).raw()));
     try {
-      return new SampleList(id, DataKinds.of(manifest).columns(), items.at(positions, pictureSide));
+      return SampleList.of(id, DataKinds.of(manifest).columns(), items.at(positions, pictureSide));
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The pictures of the items cannot be made.", e);

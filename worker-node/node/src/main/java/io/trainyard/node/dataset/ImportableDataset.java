@@ -58,7 +58,7 @@ public record ImportableDataset(
     return verify(
         view.id(),
         view.name(),
-        new DatasetDetails(view.source(), view.warnings(), List.of()),
+        new DatasetDetails(view.source(), view.warnings(), List.of(), null),
         manifest,
         chunks);
   }
@@ -90,7 +90,8 @@ public record ImportableDataset(
                   .limit(MAX_WARNINGS)
                   .map(ImportableDataset::warning)
                   .toList(),
-              Arrays.stream(classItems).boxed().toList());
+              Arrays.stream(classItems).boxed().toList(),
+              null);
       return new ImportableDataset(id, DatasetName.validate(name), details, read, chunks);
     } catch (com.fasterxml.jackson.core.JacksonException e) {
       throw invalid("its manifest cannot be read", e);

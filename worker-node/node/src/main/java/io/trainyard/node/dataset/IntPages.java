@@ -36,8 +36,8 @@ public record IntPages(
   }
 
   /** Creates pages for numbers that are less than the number of items. */
-  public IntPages(List<String> blobs, long items, Function<String, byte[]> reader) {
-    this(blobs, items, items, reader);
+  public static IntPages of(List<String> blobs, long items, Function<String, byte[]> reader) {
+    return new IntPages(blobs, items, items, reader);
   }
 
   int[] page(int number) {

@@ -94,7 +94,7 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
     if (stored == null) {
       return Map.of();
     }
-    Latest<int[]> order = new Latest<>(new IntPages(stored.order(), manifest.items(), blobs)::page);
+    Latest<int[]> order = new Latest<>(IntPages.of(stored.order(), manifest.items(), blobs)::page);
     Map<Integer, Long> byOrigin = new TreeMap<>();
     VersionItems items = new VersionItems(manifest, blobs);
     for (long position : positions) {

@@ -91,7 +91,7 @@ public final class ItemMetadata {
       return ItemGroups.none(training, validation);
     }
     require(manifest.items() <= SplitChoice.MAX_COMPARED, "too many items have groups");
-    int[] groups = new IntPages(stored.blobs(), manifest.items(), blobs).all();
+    int[] groups = IntPages.of(stored.blobs(), manifest.items(), blobs).all();
     require(
         countDifferent(Arrays.stream(groups).limit(training + validation)) == stored.pooled(),
         "the number of groups is wrong");
@@ -109,7 +109,7 @@ public final class ItemMetadata {
       return;
     }
     require(new HashSet<>(origins.order()).size() == origins.order().size(), "items share origins");
-    IntPages order = new IntPages(origins.order(), manifest.items(), blobs);
+    IntPages order = IntPages.of(origins.order(), manifest.items(), blobs);
     IntStream.range(0, origins.order().size()).forEach(order::page);
     require(
         origins.pages().stream().mapToLong(StoredOrigins.Page::items).sum() == manifest.items(),

@@ -70,6 +70,7 @@ record NewDatasetItems(
   }
 
   DatasetDetails details() {
-    return new DatasetDetails(source, warnings, balance.stream().map(ClassCount::items).toList());
+    return new DatasetDetails(
+        source, warnings, balance.stream().map(ClassCount::items).toList(), null);
   }
 }

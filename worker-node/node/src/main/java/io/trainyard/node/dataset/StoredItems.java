@@ -136,7 +136,7 @@ public final class StoredItems {
     if (stored == null) {
       return;
     }
-    int[] order = new IntPages(stored.order(), count(), blobs).all();
+    int[] order = IntPages.of(stored.order(), count(), blobs).all();
     int[] positions = new int[order.length];
     IntStream.range(0, order.length).forEach(position -> positions[order[position]] = position);
     int number = 0;

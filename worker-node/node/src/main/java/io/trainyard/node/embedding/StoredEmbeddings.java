@@ -36,7 +36,7 @@ public final class StoredEmbeddings {
     this.manifest = manifest;
     this.embedding = embedding;
     this.codec =
-        new ChunkCodec(
+        ChunkCodec.of(
             embedding.shape(), embedding.format(), TextSlots.NONE, LabelCodec.of(manifest));
     this.recordBytes = codec.fullChunkBytes() / codec.itemsPerChunk();
   }

@@ -39,7 +39,7 @@ public final class HealthChecks {
                     null,
                     why + impact,
                     List.of(CodedReason.of(ReasonCode.UPGRADE_NEEDED)))
-                : new Health.Dependency(name, Health.State.UP, null, null));
+                : Health.Dependency.of(name, Health.State.UP, null, null));
   }
 
   /**
@@ -61,7 +61,7 @@ public final class HealthChecks {
           int workers = liveWorkers.getAsInt();
           int served = taskPartitions.getAsInt();
           if (workers == 0 && startsInTime.getAsBoolean()) {
-            return new Health.Dependency(
+            return Health.Dependency.of(
                 name, Health.State.UP, null, "A worker starts when there is work.");
           } else if (workers == 0) {
             String why = "No worker sends heartbeats. " + impact;
@@ -70,7 +70,7 @@ public final class HealthChecks {
             CodedReason why = CodedReason.of(ReasonCode.WORKERS_WITHOUT_TASKS, served, workers);
             return degraded(name, why.sentence(), List.of(why));
           }
-          return new Health.Dependency(name, Health.State.UP, null, null);
+          return Health.Dependency.of(name, Health.State.UP, null, null);
         });
   }
 

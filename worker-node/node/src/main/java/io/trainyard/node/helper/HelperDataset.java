@@ -13,9 +13,6 @@ import java.util.function.BooleanSupplier;
  */
 public record HelperDataset(
     NetworkLayout layout, SplitData training, Network.Factory networks, Runnable close) {
-  public HelperDataset(NetworkLayout layout, SplitData training) {
-    this(layout, training, Network::initialise, () -> {});
-  }
 
   /**
    * Loads the data for a run, and throws a {@link HelpStoppedException} if it is stopped meanwhile.

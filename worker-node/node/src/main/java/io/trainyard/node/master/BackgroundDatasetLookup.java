@@ -159,7 +159,7 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
         ref,
         pending("waits for MNIST, which the master is storing", ReasonCode.DATASET_READING, ref));
     try {
-      remember(ref, new Answer.Ready(datasets.storeMnist(MnistSourceChoice.AUTO).id()));
+      remember(ref, new Answer.Ready(datasets.storeMnist(MnistSourceChoice.AUTO).id(), List.of()));
     } catch (RuntimeException e) {
       LOG.atWarn().log("MNIST could not be stored: {}", e.getMessage());
       rememberMissing(ref, e);

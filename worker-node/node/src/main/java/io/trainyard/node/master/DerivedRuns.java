@@ -168,7 +168,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
   private NewRun newRun(
       Run parent, Hyperparameters settings, Kind kind, @Nullable Checkpoint startFrom) {
     RunSpec spec =
-        new RunSpec(
+        RunSpec.of(
             parent.spec().model(),
             datasetOf(parent),
             settings,
@@ -296,7 +296,8 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
         result.epochs(),
         result.lastIteration(),
         result.validationAccuracy(),
-        result.validationError());
+        result.validationError(),
+        null);
   }
 
   private static @Nullable Double appliedValue(Run run, SteerKey key) {

@@ -18,8 +18,8 @@ public record ModelResolver(RunRegistry registry, Predicate<Run> scope) {
   /** Shorter prefixes would soon be ambiguous. */
   static final int MIN_PREFIX_LENGTH = 4;
 
-  public ModelResolver(RunRegistry registry) {
-    this(registry, run -> true);
+  public static ModelResolver ofAllRuns(RunRegistry registry) {
+    return new ModelResolver(registry, run -> true);
   }
 
   /**

@@ -80,7 +80,7 @@ public record ModelService(
   @Override
   public ModelView find(String model) {
     RunRegistry registry = journal.registry();
-    return view(new ModelResolver(registry).runWithModel(model), registry);
+    return view(ModelResolver.ofAllRuns(registry).runWithModel(model), registry);
   }
 
   @Override
@@ -110,7 +110,7 @@ public record ModelService(
 
   @Override
   public void remove(String model) {
-    Run meant = new ModelResolver(journal.registry()).runWithModel(model);
+    Run meant = ModelResolver.ofAllRuns(journal.registry()).runWithModel(model);
     String id = ModelResolver.modelId(meant);
     // Others may have trained the same model, and keep it.
     List<Run> runs =
@@ -124,14 +124,14 @@ public record ModelService(
   @Override
   public ModelView label(String model, String label) {
     ModelLabel.check(label);
-    Run run = new ModelResolver(journal.registry()).runWithModel(model);
+    Run run = ModelResolver.ofAllRuns(journal.registry()).runWithModel(model);
     return appendAndView(run, new ModelLabelled(run.id(), label));
   }
 
   @Override
   public ModelView unlabel(String model, String label) {
     RunRegistry registry = journal.registry();
-    Run run = new ModelResolver(registry).runWithModel(model);
+    Run run = ModelResolver.ofAllRuns(registry).runWithModel(model);
     return registry.labelsOf(run.id()).contains(label)
         ? appendAndView(run, new ModelUnlabelled(run.id(), label))
         : view(run, registry);
@@ -139,7 +139,7 @@ public record ModelService(
 
   @Override
   public synchronized ModelView setThreshold(String model, Threshold threshold) {
-    Run run = new ModelResolver(journal.registry()).runWithModel(model);
+    Run run = ModelResolver.ofAllRuns(journal.registry()).runWithModel(model);
     if (run.spec().label().hasBoxes()) {
       throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
     }
@@ -228,7 +228,7 @@ public record ModelService(
   }
 
   private String modelIdOf(String model) {
-    return ModelResolver.modelId(new ModelResolver(journal.registry()).runWithModel(model));
+    return ModelResolver.modelId(ModelResolver.ofAllRuns(journal.registry()).runWithModel(model));
   }
 
   static TrainyardException fileMissing(String id) {

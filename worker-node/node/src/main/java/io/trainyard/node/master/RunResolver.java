@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 
 /** Finds a run by its id, its name or the first characters of its id, in this order. Pure. */
 public record RunResolver(RunRegistry registry, Predicate<Run> scope) {
-  public RunResolver(RunRegistry registry) {
-    this(registry, run -> true);
+  public static RunResolver ofAllRuns(RunRegistry registry) {
+    return new RunResolver(registry, run -> true);
   }
 
   /**

@@ -128,7 +128,7 @@ public record RunService(
 
   @Override
   public String idOf(String reference) {
-    return new RunResolver(journal.registry()).find(reference).map(Run::id).orElse(reference);
+    return RunResolver.ofAllRuns(journal.registry()).find(reference).map(Run::id).orElse(reference);
   }
 
   @Override
@@ -163,7 +163,7 @@ public record RunService(
 
   @Override
   public RunView cancel(String runId) {
-    return append(new CancelRequested(runId));
+    return append(new CancelRequested(runId, null, null));
   }
 
   @Override
@@ -182,12 +182,12 @@ public record RunService(
 
   @Override
   public RunView pause(String runId) {
-    return append(new PauseRequested(runId));
+    return append(new PauseRequested(runId, null));
   }
 
   @Override
   public RunView resume(String runId) {
-    return append(new ResumeRequested(runId));
+    return append(new ResumeRequested(runId, null));
   }
 
   @Override
@@ -225,7 +225,14 @@ public record RunService(
   @Override
   public RunView annotate(String runId, AnnotateRequest request) {
     return append(
-        new Annotated(runId, request.name(), request.tags(), request.notes(), request.archived()));
+        new Annotated(
+            runId,
+            request.name(),
+            request.tags(),
+            request.notes(),
+            request.archived(),
+            null,
+            null));
   }
 
   @Override

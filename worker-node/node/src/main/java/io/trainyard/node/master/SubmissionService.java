@@ -160,7 +160,7 @@ public final class SubmissionService {
     Map<String, Object> rest = LayerSettings.unmarked(all.additional());
     var settings =
         new Hyperparameters(all.epochs(), all.batchSize(), all.learningRate(), all.seed(), rest);
-    return new RunSpec(
+    return RunSpec.of(
         spec.model(), spec.dataset(), settings, spec.name(), spec.tags(), spec.workers());
   }
 

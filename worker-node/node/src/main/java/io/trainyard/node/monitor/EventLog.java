@@ -65,8 +65,8 @@ final class EventLog {
   }
 
   private ClusterEvent worded(String code, String subject, Instant since, @Nullable Instant until) {
-    String sentence = text.of(new ClusterEvent(code, subject, since, until, code));
-    return new ClusterEvent(code, subject, since, until, sentence);
+    String sentence = text.of(new ClusterEvent(code, subject, since, until, code, null));
+    return new ClusterEvent(code, subject, since, until, sentence, null);
   }
 
   /** Adds an event, or replaces the one that began at the same time. */

@@ -111,7 +111,7 @@ final class LoadRecorder {
             check ->
                 samples.put(
                     check.name(),
-                    new Sample(now.at(), null, null, null, null, check.latencyMillis())));
+                    new Sample(now.at(), null, null, null, null, check.latencyMillis(), null)));
     for (ServiceReport.Usage usage : now.report().map(ServiceReport::services).orElse(List.of())) {
       // The master checks all processes of a kind together.
       Sample ofKind = samples.get(usage.service().replaceFirst("-\\d+$", ""));
@@ -138,7 +138,8 @@ final class LoadRecorder {
                 load.nodeMemoryBytes(),
                 null,
                 speed(now, List.of(worker)),
-                Observation.computerOf(worker).roundTripMillis()));
+                Observation.computerOf(worker).roundTripMillis(),
+                null));
       }
     }
     return samples;
@@ -153,7 +154,8 @@ final class LoadRecorder {
         process == null ? null : process.memoryBytes(),
         null,
         requests * 1e3 / millis,
-        requests == 0 ? null : (now.requestMillis() - before.requestMillis()) / requests);
+        requests == 0 ? null : (now.requestMillis() - before.requestMillis()) / requests,
+        null);
   }
 
   private Map<String, Sample> computers(Observation now) {
@@ -176,7 +178,8 @@ final class LoadRecorder {
                     load.usedMemoryBytes(),
                     load.freeDiskBytes(),
                     speed(now, workers),
-                    roundTrip));
+                    roundTrip,
+                    null));
           }
         });
     return samples;

@@ -95,7 +95,7 @@ final class FileRecovery {
   }
 
   private void addDataset(BlobRecord manifest) throws IOException {
-    DatasetDetails details = new DatasetDetails("recovery", List.of(), List.of());
+    DatasetDetails details = new DatasetDetails("recovery", List.of(), List.of(), null);
     datasets.importDataset(
         ImportableDataset.verify(
             manifest.id(), nameOf(manifest), details, read(manifest.id()), this::read));

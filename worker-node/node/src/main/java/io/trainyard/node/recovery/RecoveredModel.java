@@ -49,7 +49,7 @@ record RecoveredModel(
     return new Imported(
         origin.runId(),
         null,
-        new EndedRun(view(origin.runId()), origin, blob.id(), List.of(), blob.id()));
+        new EndedRun(view(origin.runId()), origin, blob.id(), List.of(), blob.id(), null));
   }
 
   private RunView view(String runId) {
@@ -92,7 +92,8 @@ record RecoveredModel(
         released.predict(),
         released.tags(),
         /* submittedBy= */ null,
-        released.boxes());
+        released.boxes(),
+        null);
   }
 
   private RunResult result(LabelKind label) {
@@ -116,7 +117,9 @@ record RecoveredModel(
         /* validationError= */ null,
         number ? errors(estimate) : null,
         estimate.orElse(null),
-        assessment.map(Assessment::findings).orElse(List.of()));
+        assessment.map(Assessment::findings).orElse(List.of()),
+        null,
+        List.of());
   }
 
   private static NumberErrors errors(Optional<Estimate> estimate) {

@@ -108,7 +108,7 @@ final class ImportRules {
       return RunSpec.of(script.spec(), view.name(), view.tags()).by(view.submittedBy());
     }
     Hyperparameters settings = view.hyperparameters();
-    return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
+    return RunSpec.of(view.model(), view.dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())
         .by(view.submittedBy())
         .withPredict(ReleasedForm.Label.of(view).stated());

@@ -147,7 +147,7 @@ final class ScriptRules {
     String given = event.end().reason();
     CodedReason coded = event.reason();
     if (coded == null && given != null) {
-      return new RunError(FAILED, given);
+      return RunError.of(FAILED, given);
     }
     int exitCode = Objects.requireNonNullElse(event.end().exitCode(), 1);
     return failure(

@@ -107,7 +107,9 @@ record FinalRuns(RunRegistry registry, Search search) {
         search.submission().requestHash(),
         parent,
         null,
-        priority == SearchRequest.DEFAULT_PRIORITY ? null : priority);
+        priority == SearchRequest.DEFAULT_PRIORITY ? null : priority,
+        null,
+        null);
   }
 
   private String id(String role) {

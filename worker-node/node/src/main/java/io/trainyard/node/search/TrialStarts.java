@@ -87,6 +87,7 @@ final class TrialStarts {
         null,
         null,
         search.spec().priority(),
-        new Trial(search.id(), number));
+        new Trial(search.id(), number),
+        null);
   }
 }

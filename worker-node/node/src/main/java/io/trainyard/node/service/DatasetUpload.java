@@ -17,10 +17,6 @@ public record DatasetUpload(
     boolean ask,
     @Nullable String submittedBy) {
 
-  public DatasetUpload(String name, Content content, UploadOptions options) {
-    this(name, content, options, false, null);
-  }
-
   public sealed interface Content {
     /**
      * IDX files, compressed with gzip or not.

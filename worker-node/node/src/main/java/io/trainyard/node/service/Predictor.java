@@ -39,11 +39,7 @@ public interface Predictor {
    *
    * @param threshold the lowest probability of a detector's boxes; null for the model's own
    */
-  record RowOptions(boolean strict, DateOrder dates, @Nullable Double threshold) {
-    public RowOptions(boolean strict, DateOrder dates) {
-      this(strict, dates, null);
-    }
-  }
+  record RowOptions(boolean strict, DateOrder dates, @Nullable Double threshold) {}
 
   Predictor reading(RowOptions options);
 

@@ -15,7 +15,7 @@ import java.nio.file.Path;
  */
 public record UploadedFile(Path path, String name) {
   public DatasetFile asDatasetFile() {
-    return new DatasetFile(path, name);
+    return DatasetFile.of(path, name);
   }
 
   /** The item in this file, which is read only when its bytes are needed. */

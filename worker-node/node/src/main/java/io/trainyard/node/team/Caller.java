@@ -23,15 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Caller(Person person, boolean lends, @Nullable String computer) {
   public static final Caller HOST =
-      new Caller(new Person(Person.HOST, Role.ADMIN, null, null, List.of()), true);
+      new Caller(new Person(Person.HOST, Role.ADMIN, null, null, List.of()), true, null);
 
   /** The holder of a predict token, for whom names mean what they mean to the host. */
   public static final Caller PROGRAM =
-      new Caller(new Person(Person.HOST, Role.VIEWER, null, null, List.of()), false);
-
-  public Caller(Person person, boolean lends) {
-    this(person, lends, null);
-  }
+      new Caller(new Person(Person.HOST, Role.VIEWER, null, null, List.of()), false, null);
 
   /** Whether it is the computer on which a worker has claimed this queued script. */
   boolean runs(Run run) {

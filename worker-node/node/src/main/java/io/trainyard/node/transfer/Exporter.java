@@ -205,7 +205,8 @@ public record Exporter(
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {
     Map<String, Run> runs = new LinkedHashMap<>();
     for (String reference : request.runs()) {
-      Run run = new RunResolver(registry).find(reference).orElseThrow(() -> unknown(reference));
+      Run run =
+          RunResolver.ofAllRuns(registry).find(reference).orElseThrow(() -> unknown(reference));
       String id = run.id();
       if (!run.hasEnded()) {
         throw new TrainyardException(
@@ -224,7 +225,7 @@ public record Exporter(
       runs.put(id, run);
     }
     for (String model : request.models()) {
-      Run run = new ModelResolver(registry).runWithModel(model);
+      Run run = ModelResolver.ofAllRuns(registry).runWithModel(model);
       runs.put(run.id(), run);
     }
     return runs;

@@ -95,7 +95,7 @@ final class WeightsFetches implements WeightsReadiness {
     }
     current.waitingRuns().add(runId);
     return status instanceof Status.Failed failed && failed.cause() != Cause.OUTAGE
-        ? new Answer.Failed(new RunError(RunError.WEIGHTS_UNAVAILABLE, failed.sentence()))
+        ? new Answer.Failed(RunError.of(RunError.WEIGHTS_UNAVAILABLE, failed.sentence()))
         : new Answer.Pending(explain(encoder, status));
   }
 

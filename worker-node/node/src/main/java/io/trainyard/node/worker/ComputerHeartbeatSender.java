@@ -47,7 +47,8 @@ final class ComputerHeartbeatSender implements HeartbeatSender {
             roundTripMillis,
             ComputeThreads.shared().limit(),
             load.get(),
-            backend.work());
+            backend.work(),
+            null);
     long start = System.nanoTime();
     return sender
         .send(heartbeat.on(computer.with(backend.scripts())))

@@ -37,7 +37,7 @@ record TerminalEvents(AttemptOwnership ownership) {
     }
     return stop == null
         ? attemptFailed(
-            new RunError(EndReasons.INTERNAL, "the training stopped without a request"),
+            RunError.of(EndReasons.INTERNAL, "the training stopped without a request"),
             outcome.lastIteration())
         : handedOver(stop.reasonCode(), outcome.lastIteration());
   }

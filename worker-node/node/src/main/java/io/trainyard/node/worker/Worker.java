@@ -123,7 +123,8 @@ public final class Worker implements AutoCloseable {
         core.partitions(),
         clock.instant(),
         core.progress().orElse(null),
-        backend.helpedRun().orElse(null));
+        backend.helpedRun().orElse(null),
+        null);
   }
 
   /** Saves a checkpoint, hands over the current run within 13 s, and leaves the group. */

@@ -70,7 +70,8 @@ class AuditorTest {
             new JournalEvent.AttemptOpened(id, 1, "worker-1", "dataset"),
             new Claimed(id, 1, OWNER),
             new Started(id, 1, OWNER, 0, RunScenario.START, RunScenario.START),
-            new CheckpointSaved(id, 1, OWNER, new Checkpoint("c-" + id, 1, 1, 10, null)));
+            new CheckpointSaved(
+                id, 1, OWNER, new Checkpoint("c-" + id, 1, 1, 10, null, null, null)));
   }
 
   private RunRegistry replayed() {
@@ -124,7 +125,7 @@ class AuditorTest {
   void eventsAppendedDuringTheAuditAreIgnored() {
     learning("a");
     current = replayed();
-    append(new CancelRequested("a"));
+    append(new CancelRequested("a", null, null));
 
     assertThat(audit().violations()).isEmpty();
   }
@@ -167,11 +168,11 @@ class AuditorTest {
   void registryThatDiffersFromTheJournalIsAViolation() {
     submitted("a").submitted("b");
     List<JournalEntry> whole = List.copyOf(journal);
-    append(new CancelRequested("a"));
+    append(new CancelRequested("a", null, null));
     current = replayed();
     journal.clear();
     journal.addAll(whole);
-    append(new CancelRequested("b"));
+    append(new CancelRequested("b", null, null));
 
     assertThat(audit().violations())
         .filteredOn(violation -> !violation.runId().isEmpty())
@@ -182,7 +183,7 @@ class AuditorTest {
   @Test
   void activeRunWithoutAReasonIsAViolation() {
     submitted("a").submitted("b").submitted("c");
-    append(new PauseRequested("b"), new CancelRequested("c"));
+    append(new PauseRequested("b", null), new CancelRequested("c", null, null));
     reason = " ";
 
     assertThat(audit().violations())
@@ -202,7 +203,7 @@ class AuditorTest {
 
   @Test
   void leavingAFinalStateIsAViolation() {
-    submitted("a").append(new CancelRequested("a"), new PauseRequested("a"));
+    submitted("a").append(new CancelRequested("a", null, null), new PauseRequested("a", null));
     AuditFindings findings = new AuditFindings();
     List<RunRegistry> registries = new ArrayList<>();
     // These rules drop a run's final state when a pause is requested.
@@ -226,7 +227,7 @@ class AuditorTest {
 
   @Test
   void endedRunMayBeRemoved() {
-    submitted("a").append(new CancelRequested("a"), new Removed("a"));
+    submitted("a").append(new CancelRequested("a", null, null), new Removed("a"));
 
     assertThat(audit().violations()).isEmpty();
   }

@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterThreadsTest {
-  private static final Computer LAB = new Computer("lab", 16, 1, null, 12);
-  private static final Computer RELEASED = new Computer("old", 8, 1, null);
+  private static final Computer LAB = new Computer("lab", 16, 1, null, 12, null, null, null);
+  private static final Computer RELEASED = new Computer("old", 8, 1, null, null, null, null, null);
 
   @Test
   void theWorkersOfAComputerShareItsThreads() {
@@ -35,8 +35,9 @@ class ClusterThreadsTest {
 
   @Test
   void aComputerIsFreeOnlyIfAllItsWorkersAreAndTheOneWithTheDataComesFirst() {
-    Computer desk = new Computer("desk", 4, 1, null, 2);
-    Computer laptop = new Computer("laptop", 4, 1, null, 4, null, new Computer.Work(1, 0, 0, 30.0));
+    Computer desk = new Computer("desk", 4, 1, null, 2, null, null, null);
+    Computer laptop =
+        new Computer("laptop", 4, 1, null, 4, null, new Computer.Work(1, 0, 0, 30.0), null);
     List<Heartbeat.OfWorker> workers =
         List.of(
             worker("laptop-worker-1", laptop, 1),

@@ -18,6 +18,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.engine.detection.DetectorMemory;
+import io.trainyard.node.testing.SampleRecords;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ class DetectorRecipesTest {
     DatasetSplit heldOut = new DatasetSplit(50, List.of());
     return TrainingData.of(
         "boxes",
-        new DatasetManifest(
+        SampleRecords.datasetManifest(
             DatasetManifest.IMAGE_CLASSIFICATION,
             List.of(side, side, 3),
             classes,

@@ -2,7 +2,6 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.InputColumn;
@@ -19,6 +18,7 @@ import io.trainyard.contract.forecast.ForecastSource;
 import io.trainyard.contract.forecast.SeriesHistory;
 import io.trainyard.contract.forecast.TimeStep;
 import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.node.testing.SampleRecords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class ExampleData {
         DatasetManifest.IMAGE_CLASSIFICATION,
         items,
         List.of(side, side, channels),
-        new PicturePreparation(PicturePreparation.Fit.PAD));
+        PicturePreparation.of(PicturePreparation.Fit.PAD));
   }
 
   static TrainingData drawings(long items) {
@@ -42,7 +42,7 @@ final class ExampleData {
         DatasetManifest.IMAGE_CLASSIFICATION,
         items,
         List.of(28, 28),
-        new PicturePreparation(PicturePreparation.Fit.DRAWING));
+        PicturePreparation.of(PicturePreparation.Fit.DRAWING));
   }
 
   static TrainingData pixelTable(long items) {
@@ -51,7 +51,7 @@ final class ExampleData {
         DatasetManifest.IMAGE_CLASSIFICATION,
         items,
         List.of(28, 28),
-        new PicturePreparation(PicturePreparation.Fit.DRAWING).from(columns));
+        PicturePreparation.of(PicturePreparation.Fit.DRAWING).from(columns));
   }
 
   static TrainingData recordings(long items, int steps) {
@@ -72,14 +72,16 @@ final class ExampleData {
             List.of(),
             "sales",
             false,
-            List.of());
+            List.of(),
+            null,
+            Map.of());
     return of(
         DatasetKind.FORECAST.key(),
         1000,
         List.of(20),
         new ForecastPreparation(
             source,
-            new TimeStep(TimeStep.Unit.DAY, 1, 0, 1),
+            TimeStep.of(TimeStep.Unit.DAY, 1, 0, 1),
             7,
             0,
             new ForecastPreparation.Scaling(0, 1, 100, List.of()),
@@ -96,7 +98,15 @@ final class ExampleData {
             .<InputColumn>map(
                 name ->
                     new InputColumn.NumberInput(
-                        name, NumericColumnFormat.DECIMAL_POINT, 0, 0, 1, List.of(), "1"))
+                        name,
+                        NumericColumnFormat.DECIMAL_POINT,
+                        0,
+                        0,
+                        1,
+                        List.of(),
+                        "1",
+                        List.of(),
+                        null))
             .toList();
     List<TextColumn> texts =
         Stream.of(english).map(is -> new TextColumn("text", "Good.", is, 200, 80)).toList();
@@ -104,7 +114,8 @@ final class ExampleData {
         DatasetManifest.TABULAR_CLASSIFICATION,
         items,
         List.of(2),
-        new TablePreparation(numbers, List.of("a", "b"), true, "class", ",", texts));
+        new TablePreparation(
+            numbers, List.of("a", "b"), true, "class", ",", texts, null, null, null));
   }
 
   static TrainingData amounts(NumberLabel label) {
@@ -114,7 +125,8 @@ final class ExampleData {
         DatasetManifest.TABULAR_CLASSIFICATION,
         500,
         List.of(2),
-        new TablePreparation(table.inputs(), table.columns(), true, "cost", ",", List.of(), label));
+        new TablePreparation(
+            table.inputs(), table.columns(), true, "cost", ",", List.of(), label, null, null));
   }
 
   private static TrainingData of(
@@ -123,7 +135,7 @@ final class ExampleData {
     DatasetSplit training = new DatasetSplit(items * 8 / 10, List.of());
     DatasetSplit tenth = new DatasetSplit(items / 10, List.of());
     return new TrainingData(
-        new DatasetView(
+        SampleRecords.datasetView(
             "id",
             "data",
             "test",
@@ -142,7 +154,8 @@ final class ExampleData {
             List.of(),
             kind,
             null),
-        new DatasetManifest(
-            kind, shape, 2, labels, false, null, null, training, tenth, tenth, preparation));
+        SampleRecords.datasetManifest(
+            kind, shape, 2, labels, false, null, null, training, tenth, tenth, preparation),
+        () -> false);
   }
 }

@@ -265,7 +265,7 @@ class IdleSettingsIT {
   private static InMemorySplitData noise(TrainingData data, int items) throws IOException {
     IndexedItems source = new Noise(data.shape(), items);
     ChunkCodec codec =
-        new ChunkCodec(source.itemShape(), source.format(), source.texts(), source.labelCodec());
+        ChunkCodec.of(source.itemShape(), source.format(), source.texts(), source.labelCodec());
     List<Chunk> chunks = new ArrayList<>();
     codec.pack(
         source,

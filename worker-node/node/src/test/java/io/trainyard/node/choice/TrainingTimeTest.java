@@ -56,8 +56,8 @@ class TrainingTimeTest {
     FakeResources helped =
         after(
             usual,
-            new ComputerWork("desk", 0.5, null, null, null),
-            new ComputerWork("laptop", 0.5, 9.0, null, null));
+            new ComputerWork("desk", 0.5, null, null, null, null),
+            new ComputerWork("laptop", 0.5, 9.0, null, null, null));
 
     assertThat(TrainingTime.on(drawings, helped).seconds(ModelType.MLP, usual))
         .isEqualTo(TrainingTime.on(drawings, new FakeResources()).seconds(ModelType.MLP, usual));
@@ -66,7 +66,7 @@ class TrainingTimeTest {
   private static FakeResources after(Hyperparameters settings, ComputerWork... computers) {
     RunScenario scenario = new RunScenario();
     var owner = scenario.worker("worker-1");
-    RunSpec spec = new RunSpec(ModelType.MLP, "own", settings, null, List.of());
+    RunSpec spec = RunSpec.of(ModelType.MLP, "own", settings, null, List.of());
     scenario
         .then(Submitted.of("a", spec, "hash"))
         .opened("a", 1)

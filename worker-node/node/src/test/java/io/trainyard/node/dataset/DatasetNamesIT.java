@@ -63,7 +63,9 @@ class DatasetNamesIT extends DatasetsServiceFixture {
             new DatasetUpload(
                 "other",
                 new DatasetUpload.Content.Idx(packed, idx(plain).trainLabels(), null, null, ""),
-                UploadOptions.NONE));
+                UploadOptions.NONE,
+                false,
+                null));
 
     assertThat(second.status()).isEqualTo("present");
     assertThat(second.id()).isEqualTo(first.id());

@@ -91,9 +91,10 @@ class DatasetPackerTest {
 
   private DatasetManifest store(DatasetUpload.Content content, Map<String, String> options)
       throws IOException {
-    UploadParser parser = new UploadParser(new FreeDiskCheck(new StagingConfig(folder, 1)));
+    UploadParser parser = new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 1)));
     try (ParsedDataset parsed =
-        parser.read(new DatasetUpload("set", content, UploadOptions.of(options)), folder)) {
+        parser.read(
+            new DatasetUpload("set", content, UploadOptions.of(options), false, null), folder)) {
       warnings = parsed.warnings();
       return new DatasetPacker(this::put)
           .store(
@@ -152,7 +153,11 @@ class DatasetPackerTest {
         m.test(),
         m.preparation(),
         groups,
-        origins);
+        origins,
+        null,
+        null,
+        null,
+        null);
   }
 
   @Test
@@ -306,7 +311,7 @@ class DatasetPackerTest {
 
     IntPages.write(IntStream.range(0, items), page -> ids.add(put(page).id()));
 
-    assertThat(new IntPages(ids, items, this::get).all())
+    assertThat(IntPages.of(ids, items, this::get).all())
         .isEqualTo(IntStream.range(0, items).toArray());
   }
 }

@@ -58,7 +58,7 @@ public abstract class DatasetsServiceFixture {
   }
 
   DatasetsService service(DatasetTable table, long minFreeBytes) {
-    return service(table, new StagingConfig(folder.resolve("staging"), minFreeBytes));
+    return service(table, StagingConfig.of(folder.resolve("staging"), minFreeBytes));
   }
 
   DatasetsService service(DatasetTable table, StagingConfig config) {
@@ -114,7 +114,9 @@ public abstract class DatasetsServiceFixture {
             null,
             null,
             ""),
-        UploadOptions.NONE);
+        UploadOptions.NONE,
+        false,
+        null);
   }
 
   static DatasetUpload.Content.Idx idx(DatasetUpload upload) {

@@ -85,16 +85,22 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
             new DatasetUpload(
                 "broken",
                 new DatasetUpload.Content.Idx(cut, idx(good).trainLabels(), null, null, ""),
-                UploadOptions.NONE),
+                UploadOptions.NONE,
+                false,
+                null),
             new DatasetUpload(
                 "broken",
                 new DatasetUpload.Content.Idx(idx(good).trainImages(), few, null, null, ""),
-                UploadOptions.NONE),
+                UploadOptions.NONE,
+                false,
+                null),
             new DatasetUpload(
                 "broken",
                 new DatasetUpload.Content.Idx(
                     idx(good).trainLabels(), idx(good).trainImages(), null, null, ""),
-                UploadOptions.NONE))) {
+                UploadOptions.NONE,
+                false,
+                null))) {
       assertCode(ErrorCode.INVALID_DATASET, () -> datasets.add(bad));
     }
 
@@ -202,7 +208,9 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
             "numbers",
             new DatasetUpload.Content.Csv(
                 new io.trainyard.node.service.UploadedFile(file, "t.csv"), null),
-            io.trainyard.contract.dataset.UploadOptions.NONE);
+            io.trainyard.contract.dataset.UploadOptions.NONE,
+            false,
+            null);
     String staged = datasets.uploads().stage(upload).id();
 
     StoreAnswer stored =

@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,10 +55,13 @@ class ImportableDatasetTest {
             new DatasetSplit(1, List.of("c")),
             NONE,
             NONE,
-            new PicturePreparation(PicturePreparation.Fit.STRETCH, null, number),
+            new PicturePreparation(
+                PicturePreparation.Fit.STRETCH, null, number, null, null, null, null),
             null,
             null,
             labelFloats,
+            null,
+            null,
             null);
     return check(manifest, 998 + labelFloats * Double.BYTES);
   }
@@ -65,7 +69,7 @@ class ImportableDatasetTest {
   private ImportableDataset check(DatasetManifest manifest, int chunkBytes) throws IOException {
     byte[] json = Json.bytes(manifest);
     DatasetView view =
-        new DatasetView(
+        SampleRecords.datasetView(
             Checksums.sha256(ByteBuffer.wrap(json)),
             "set",
             "upload",

@@ -11,6 +11,7 @@ import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
+import io.trainyard.node.testing.SampleRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -52,12 +53,26 @@ class ItemSamplerTest {
             true,
             "c",
             ",",
-            List.of(new TextColumn("review", "", false, 16, 4)));
+            List.of(new TextColumn("review", "", false, 16, 4)),
+            null,
+            null,
+            null);
     ByteBuffer raw = ByteBuffer.allocate(22).putShort((short) 0).putFloat(0.5f);
     TextSlots.of(table).write(List.of("Zu spät"), raw);
 
     assertThat(samples(manifest(table.features(), table), raw.array()))
-        .containsExactly(new ItemSample("a", null, List.of("7"), Map.of("review", "Zu spät")));
+        .containsExactly(
+            new ItemSample(
+                "a",
+                null,
+                List.of("7"),
+                Map.of("review", "Zu spät"),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
   }
 
   private static List<ItemSample> samples(DatasetManifest manifest, byte[] raw) throws IOException {
@@ -67,7 +82,7 @@ class ItemSamplerTest {
   private static DatasetManifest manifest(
       List<Feature> features, @Nullable TablePreparation table) {
     DatasetSplit none = new DatasetSplit(0, List.of());
-    return new DatasetManifest(
+    return SampleRecords.datasetManifest(
         DatasetManifest.TABULAR_CLASSIFICATION,
         List.of(1),
         1,

@@ -52,7 +52,7 @@ class StagedUploadsTest {
   @BeforeEach
   void open() {
     staging = folder.resolve("staging");
-    FreeDiskCheck disk = new FreeDiskCheck(new StagingConfig(staging, 1));
+    FreeDiskCheck disk = new FreeDiskCheck(StagingConfig.of(staging, 1));
     InstantSource time = () -> now;
     uploads =
         new StagedUploads(
@@ -106,14 +106,19 @@ class StagedUploadsTest {
     }
 
     private StoreAnswer answer(String status, String name, long items) {
-      return new StoreAnswer(status, "id-of-" + name, name, "", false, items, 1, 1, 1, 1, 0);
+      return new StoreAnswer(
+          status, "id-of-" + name, name, "", false, items, 1, 1, 1, 1, 0, null, null);
     }
   }
 
   private DatasetUpload table(String name, String rows) throws IOException {
     Path file = Files.writeString(folder.resolve("t.csv"), "size,kind\n" + rows);
     return new DatasetUpload(
-        name, new Content.Csv(new UploadedFile(file, "t.csv"), null), UploadOptions.NONE);
+        name,
+        new Content.Csv(new UploadedFile(file, "t.csv"), null),
+        UploadOptions.NONE,
+        false,
+        null);
   }
 
   private static String rows(int count) {
@@ -267,7 +272,11 @@ class StagedUploadsTest {
     assertCode(ErrorCode.INVALID_DATASET, () -> uploads.stage(words));
     DatasetUpload options =
         new DatasetUpload(
-            "o", table("o", rows(9)).content(), UploadOptions.of(Map.of("label", "colour")));
+            "o",
+            table("o", rows(9)).content(),
+            UploadOptions.of(Map.of("label", "colour")),
+            false,
+            null);
     assertCode(ErrorCode.INVALID_DATASET, () -> uploads.stage(options));
 
     assertThat(staging).isEmptyDirectory();
@@ -284,7 +293,9 @@ class StagedUploadsTest {
             new DatasetUpload(
                 "idx",
                 new DatasetUpload.Content.Idx(images, labels, null, null, ""),
-                UploadOptions.NONE));
+                UploadOptions.NONE,
+                false,
+                null));
 
     assertThat(images).doesNotExist();
     assertThat(staged.preview().itemShape()).containsExactly(28, 28);
@@ -310,7 +321,8 @@ class StagedUploadsTest {
     assertThat(uploads.stage(table("drawn", rows(60))).preview().foldsLearnAll()).isTrue();
     for (Map<String, String> apart : List.of(Map.of("testShare", "0.2"), Map.of("split", "time"))) {
       DatasetUpload upload =
-          new DatasetUpload("o", table("o", rows(60)).content(), UploadOptions.of(apart));
+          new DatasetUpload(
+              "o", table("o", rows(60)).content(), UploadOptions.of(apart), false, null);
       assertThat(uploads.stage(upload).preview().foldsLearnAll()).isNull();
     }
     assertThat(uploads.stage(table("many", rows(20_001))).preview().foldsLearnAll()).isNull();

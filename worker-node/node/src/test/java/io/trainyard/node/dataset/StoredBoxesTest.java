@@ -43,6 +43,8 @@ class StoredBoxesTest {
           null,
           null,
           VALUES,
+          null,
+          null,
           null);
 
   private static byte[] chunk(ClassBox... boxes) {
@@ -57,7 +59,7 @@ class StoredBoxesTest {
     return ImportableDataset.verify(
         Checksums.sha256(ByteBuffer.wrap(json)),
         "parts",
-        new DatasetDetails("upload", List.of(), List.of()),
+        new DatasetDetails("upload", List.of(), List.of(), null),
         json,
         id -> chunk);
   }

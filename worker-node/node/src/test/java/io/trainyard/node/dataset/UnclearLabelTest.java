@@ -64,7 +64,7 @@ class UnclearLabelTest {
     }
     UploadedFile file =
         new UploadedFile(Files.writeString(folder.resolve("t.csv"), table), "t.csv");
-    return new UploadParser(new FreeDiskCheck(new StagingConfig(folder, 1)))
+    return new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 1)))
         .read(
             new DatasetUpload("t", new Content.Csv(file, null), UploadOptions.NONE, ask, null),
             folder);

@@ -15,6 +15,7 @@ import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.table.DatasetTable.DatasetRow;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -87,10 +88,10 @@ class UploadDigestTest {
 
   /** A hash of all that the reader makes from the files. */
   private String fingerprint(Content content) throws IOException {
-    UploadParser parser = new UploadParser(new FreeDiskCheck(new StagingConfig(folder, 1)));
+    UploadParser parser = new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 1)));
     MessageDigest hash = Digests.sha256();
     try (ParsedDataset dataset =
-        parser.read(new DatasetUpload("d", content, UploadOptions.NONE), folder)) {
+        parser.read(new DatasetUpload("d", content, UploadOptions.NONE, false, null), folder)) {
       hash.update(Json.bytes(List.of(dataset.balance().names(), dataset.features())));
       hash.update(Json.bytes(Objects.requireNonNull(dataset.preparation())));
       IndexedItems items = dataset.training();
@@ -130,7 +131,7 @@ class UploadDigestTest {
   }
 
   private static DatasetView view(String id, String name) {
-    return new DatasetView(
+    return SampleRecords.datasetView(
         id,
         name,
         "upload",

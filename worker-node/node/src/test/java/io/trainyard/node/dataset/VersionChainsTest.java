@@ -20,7 +20,9 @@ class VersionChainsTest {
   private static final DatasetView FIRST = VersionsFixture.view("1", "d", null);
   private static final DatasetView SECOND =
       VersionsFixture.view(
-          "2", "d", new VersionInfo(2, "1", new VersionChanges(1, 0, 0, 0, 0, Map.of(), null)));
+          "2",
+          "d",
+          new VersionInfo(2, "1", new VersionChanges(1, 0, 0, 0, 0, Map.of(), null), null));
 
   @ParameterizedTest
   @ValueSource(strings = {"d@1", "d@2"})

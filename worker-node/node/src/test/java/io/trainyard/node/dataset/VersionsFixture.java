@@ -71,9 +71,10 @@ public abstract class VersionsFixture {
         file.name().endsWith(".zip")
             ? new Content.Pictures(file, test)
             : new Content.Csv(file, test);
-    UploadParser parser = new UploadParser(new FreeDiskCheck(new StagingConfig(folder, 0)));
+    UploadParser parser = new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 0)));
     try (ParsedDataset read =
-        parser.read(new DatasetUpload("d", content, UploadOptions.of(options)), scratch())) {
+        parser.read(
+            new DatasetUpload("d", content, UploadOptions.of(options), false, null), scratch())) {
       NewDatasetItems items = NewDatasetItems.of(read, "upload");
       return publish(
           new DatasetPacker(this::put)
@@ -161,7 +162,10 @@ public abstract class VersionsFixture {
         null,
         null,
         null,
-        version);
+        version,
+        null,
+        null,
+        null);
   }
 
   byte[] blob(String id) {

@@ -46,8 +46,7 @@ final class NumberedPictures {
   NumberedPictures(int side, int trainingItems) {
     shape = new ItemShape(List.of(side, side));
     codec =
-        new ChunkCodec(
-            shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
+        ChunkCodec.of(shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
     embedding = new PictureEmbedding(Encoder.DINOV2_SMALL, shape);
     manifest =
         DatasetManifest.ofPictures(

@@ -25,9 +25,8 @@ class NodeHealthMetersTest {
   }
 
   private Health health() {
-    List<Health.Dependency> dependencies =
-        List.of(new Health.Dependency("redis", found, 1.0, null));
-    return new Health(found, "master", "master", "1", 2, dependencies);
+    List<Health.Dependency> dependencies = List.of(Health.Dependency.of("redis", found, 1.0, null));
+    return new Health(found, "master", "master", "1", 2, dependencies, null, null);
   }
 
   private double state() {

@@ -32,8 +32,7 @@ class CurrentHelperSessionTest {
       new RunToHelp(
           "run",
           1,
-          new RunSpec(
-              ModelType.MLP, "data", new Hyperparameters(4, 8, 0.001, 5), null, List.of(), 2),
+          RunSpec.of(ModelType.MLP, "data", Hyperparameters.of(4, 8, 0.001, 5), null, List.of(), 2),
           "data");
 
   private final AtomicLong clock = new AtomicLong();

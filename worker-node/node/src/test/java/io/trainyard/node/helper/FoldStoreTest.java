@@ -122,7 +122,7 @@ class FoldStoreTest {
     SplitData items =
         new InMemorySplitData(
             List.of(
-                new ChunkCodec(
+                ChunkCodec.of(
                         shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
                     .unpack(raw.array())));
     return TrainingJob.of(

@@ -14,6 +14,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.SteeringSource;
@@ -57,7 +58,7 @@ class HelperIT {
           new ItemShape(List.of(INPUTS)),
           CLASSES,
           Hyperparameters.defaultsOf(ModelType.MLP));
-  private static final Hyperparameters SETTINGS = new Hyperparameters(4, 8, 0.001, 5);
+  private static final Hyperparameters SETTINGS = Hyperparameters.of(4, 8, 0.001, 5);
 
   private final AtomicLong clockReads = new AtomicLong();
   private final ExecutorService helperThread = Executors.newSingleThreadExecutor();
@@ -127,13 +128,15 @@ class HelperIT {
   }
 
   private HelperSession helper(String runId, WorkerExchange exchange) {
-    RunSpec spec = new RunSpec(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
+    RunSpec spec = RunSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
     return new HelperSession(
         new RunToHelp(runId, 1, spec, "data"),
         "worker-2",
         exchange,
         HelperTraining.inEngine(
-            (run, window, stopped) -> new HelperDataset(LAYOUT, training), System::nanoTime),
+            (run, window, stopped) ->
+                new HelperDataset(LAYOUT, training, Network::initialise, () -> {}),
+            System::nanoTime),
         (helped, partSize, stopped) -> {
           throw new AssertionError("a run with --workers has no parts");
         },
@@ -206,7 +209,7 @@ class HelperIT {
       raw.putShort((short) ((item[0] & 0xFF) * CLASSES / 256)).put(item);
     }
     ChunkCodec codec =
-        new ChunkCodec(
+        ChunkCodec.of(
             new ItemShape(List.of(INPUTS)),
             NumberFormat.BYTE,
             TextSlots.NONE,

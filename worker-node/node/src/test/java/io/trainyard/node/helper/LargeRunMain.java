@@ -13,6 +13,7 @@ import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.item.parts.PartSchedule;
+import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.RunningTraining;
@@ -69,10 +70,11 @@ final class LargeRunMain implements TrainingListener {
   }
 
   private static void help(WorkerExchange exchange) {
-    RunSpec spec = new RunSpec(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
+    RunSpec spec = RunSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
     HelperTraining.Loader trainings =
         HelperTraining.inEngine(
-            (run, window, stopped) -> new HelperDataset(LAYOUT, streamed(window)),
+            (run, window, stopped) ->
+                new HelperDataset(LAYOUT, streamed(window), Network::initialise, () -> {}),
             System::nanoTime);
     // A clock that runs at a tenth: the owner may take long to start on a busy machine.
     new HelperSession(
@@ -159,7 +161,7 @@ final class LargeRunMain implements TrainingListener {
               random.nextBytes(item);
               raw.putShort(label).put(item);
             }
-            return new ChunkCodec(
+            return ChunkCodec.of(
                     SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
                 .unpack(raw.array());
           }

@@ -59,7 +59,7 @@ class RunToHelpTest {
   void helpsARunOnItsOwnCoresThatAsksForWorkers() {
     RunSpec usual = RunScenario.spec();
     RunSpec two =
-        new RunSpec(usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 2);
+        RunSpec.of(usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 2);
     scenario
         .then(Submitted.of("b", two, "hash"))
         .then(new AttemptOpened("b", 1, "worker-2", "dataset"))
@@ -94,10 +94,10 @@ class RunToHelpTest {
 
   @Test
   void leavesRunsThatPauseOrWantOneWorker() {
-    scenario.running("a", first).then(new PauseRequested("a"));
+    scenario.running("a", first).then(new PauseRequested("a", null));
     RunSpec usual = RunScenario.spec();
     RunSpec alone =
-        new RunSpec(usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 1);
+        RunSpec.of(usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 1);
     scenario
         .then(Submitted.of("b", alone, "hash"))
         .then(new AttemptOpened("b", 1, "worker-2", "dataset"))

@@ -146,7 +146,7 @@ class TreeJobsIT {
     InMemorySplitData rows =
         new InMemorySplitData(
             List.of(
-                new ChunkCodec(
+                ChunkCodec.of(
                         shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
                     .unpack(raw)));
     Hyperparameters settings =

@@ -146,7 +146,7 @@ class CompleteHistoriesTest {
   /** Ends a run so long ago that no metric can arrive any more. */
   private void end(String runId) {
     scenario.submitted(runId);
-    scenario.then(new CancelRequested(runId));
+    scenario.then(new CancelRequested(runId, null, null));
     now = scenario.run(runId).since().plus(TelemetrySender.DELIVERY_TIMEOUT).plusSeconds(1);
   }
 }

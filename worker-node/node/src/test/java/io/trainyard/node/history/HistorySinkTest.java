@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.testing.SampleRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ class HistorySinkTest {
     List<Metric> points = new ArrayList<>();
     List<LogLine> lines = new ArrayList<>();
     for (String run : runs) {
-      points.add(new Metric.Iteration(run, 1, 1, "worker-1", 1, 1, 1, 10, 0.5, 100, AT));
+      points.add(SampleRecords.iteration(run, 1, 1, "worker-1", 1, 1, 1, 10, 0.5, 100, AT));
       lines.add(new LogLine("worker-1", run, 1, 1, "INFO", "test", "line", AT));
     }
     return new TelemetryDecoder.TelemetryBatch(points, lines);

@@ -7,6 +7,7 @@ import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.table.MetricPosition;
 import java.io.IOException;
 import java.time.Instant;
@@ -25,7 +26,7 @@ class MetricSampleTest {
   private static final int STORED = 400;
 
   static Metric.Iteration point(int attempt, long sequence, long iteration, Random random) {
-    return new Metric.Iteration(
+    return SampleRecords.iteration(
         "run", attempt, sequence, "w", 1, 9, iteration, 99, next(random), next(random), AT);
   }
 
@@ -37,7 +38,7 @@ class MetricSampleTest {
       @Nullable List<Finding> findings) {
     return new Metric.Iteration(
         "run", attempt, sequence, "w", 1, 9, iteration, 99, 1, 1, AT, null, null, null, null, 0.01,
-        sample, findings);
+        sample, findings, null);
   }
 
   private static double next(Random random) {
@@ -45,7 +46,8 @@ class MetricSampleTest {
   }
 
   private static Metric epoch(int attempt, long sequence, long iteration) {
-    return new Metric.Epoch("run", attempt, sequence, "w", 1, 9, iteration, 1, 1.0, 0.5, 1, 9, AT);
+    return new Metric.Epoch(
+        "run", attempt, sequence, "w", 1, 9, iteration, 1, 1.0, 0.5, 1, 9, AT, null);
   }
 
   /** An attempt that starts after an iteration, with an epoch after every 100 points. */
@@ -128,7 +130,7 @@ class MetricSampleTest {
     List<Metric> all = new ArrayList<>();
     for (int i = 1; i <= 10_000; i++) {
       double loss = i % 1_000 == 500 ? 9 : 0.5;
-      all.add(new Metric.Iteration("run", 1, i, "w", 1, 9, i, 99, loss, next(random), AT));
+      all.add(SampleRecords.iteration("run", 1, i, "w", 1, 9, i, 99, loss, next(random), AT));
     }
 
     List<Metric.Iteration> kept = points(sampleOf(all).metrics(STORED));
@@ -189,6 +191,7 @@ class MetricSampleTest {
               AT,
               null,
               accuracy,
+              null,
               null,
               null,
               null,

@@ -7,6 +7,7 @@ import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.table.MetricPosition;
 import io.trainyard.store.table.MetricStore;
 import java.io.ByteArrayOutputStream;
@@ -180,7 +181,7 @@ class SampledMetricsTest {
     train(1, 0, 20_000);
     List<Metric> late = new ArrayList<>(store.metrics.subList(19_500, 19_600));
     Metric highest =
-        new Metric.Iteration("run", 1, 19_551, "w", 1, 9, 19_551, 99, 1e9, 1, late.get(0).at());
+        SampleRecords.iteration("run", 1, 19_551, "w", 1, 9, 19_551, 99, 1e9, 1, late.get(0).at());
     late.set(50, highest);
     store.metrics.subList(19_500, 19_600).clear();
     assertThat(sampled.read("run", POINTS)).doesNotContain(highest);

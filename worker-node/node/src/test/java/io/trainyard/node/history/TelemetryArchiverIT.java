@@ -11,6 +11,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.messaging.TelemetrySender;
 import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.log.RecordLog;
 import io.trainyard.store.testing.TestStores;
 import io.trainyard.store.testing.WithBothStores;
@@ -91,7 +92,7 @@ class TelemetryArchiverIT {
       throws InterruptedException {
     for (long i = from; i <= to; i++) {
       telemetry.sendMetric(
-          new Metric.Iteration("run", 1, i, "worker-1", 1, 1, i, 10, 0.5, 100, AT));
+          SampleRecords.iteration("run", 1, i, "worker-1", 1, 1, i, 10, 0.5, 100, AT));
       telemetry.sendLogLine(new LogLine("worker-1", "run", 1, i, "INFO", "test", "line", AT));
       telemetry.sendLogLine(
           new LogLine("worker-1", "run", 0, i, "INFO", "test", "not counted", AT));

@@ -217,7 +217,8 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
         example.epoch(),
         example.iteration(),
         example.milliseconds(),
-        example.loaded());
+        example.loaded(),
+        List.of());
   }
 
   private void predictEach(ItemReader reader, PredictionReceiver receiver) throws IOException {
@@ -229,14 +230,14 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
         backend.record("item " + item.name() + " " + describe(item.content()));
         prediction = yes(item.name());
       } catch (TrainyardException e) {
-        prediction = new ItemPrediction(item.name(), List.of(), null, e.problem().detail());
+        prediction = ItemPrediction.ofClass(item.name(), List.of(), null, e.problem().detail());
       }
       receiver.add(List.of(item.name()), prediction);
     }
   }
 
   private static ItemPrediction yes(String name) {
-    return new ItemPrediction(name, List.of(new ClassProbability(1, "yes", 0.75)), null, null);
+    return ItemPrediction.ofClass(name, List.of(new ClassProbability(1, "yes", 0.75)), null, null);
   }
 
   static byte[] content(int length) {

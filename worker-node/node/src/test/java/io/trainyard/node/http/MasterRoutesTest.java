@@ -86,7 +86,9 @@ class MasterRoutesTest extends MasterRoutesFixture {
   void aNodeThatIsDownAnswers503WithItsHealth() throws Exception {
     Health example = FakeBackend.golden(Route.HEALTH, Health.class);
     node.fakeBackend.otherAnswer =
-        () -> new Health(Health.State.DOWN, "master", "master", "1", 1, example.dependencies());
+        () ->
+            new Health(
+                Health.State.DOWN, "master", "master", "1", 1, example.dependencies(), null, null);
 
     HttpResponse<String> response = node.get("/health");
 

@@ -12,6 +12,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.service.MetricSource;
+import io.trainyard.node.testing.SampleRecords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -56,7 +57,7 @@ class RunMetricsRouteTest {
   }
 
   private static Metric point(long number) {
-    return new Metric.Iteration(
+    return SampleRecords.iteration(
         "r", 1, number, "worker-1", 1, 1, number, MANY, 0.5, 900, Instant.EPOCH);
   }
 

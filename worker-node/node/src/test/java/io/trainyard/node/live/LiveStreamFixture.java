@@ -21,6 +21,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.messaging.TelemetrySender;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +58,7 @@ final class LiveStreamFixture implements AutoCloseable {
 
   void submitted(String runId) throws Exception {
     RunSpec spec =
-        new RunSpec(
+        RunSpec.of(
             ModelType.MLP, "mnist", Hyperparameters.defaultsOf(ModelType.MLP), null, List.of());
     append(Submitted.of(runId, spec, "hash"));
   }
@@ -99,12 +100,12 @@ final class LiveStreamFixture implements AutoCloseable {
   }
 
   static Metric point(String runId, int attempt, long iteration) {
-    return new Metric.Iteration(
+    return SampleRecords.iteration(
         runId, attempt, iteration, "worker-1", 1, 1, iteration, 1_000, 0.5, 100, Instant.now());
   }
 
   private static RunResult result() {
-    return new RunResult(
+    return SampleRecords.runResult(
         "model",
         1,
         1,

@@ -145,7 +145,8 @@ class LiveStreamIT extends LiveStreamClients {
     sendTelemetry("twice", 1, 20);
     // Lines that reach the log after the start of the next attempt do not count.
     assertThat(fixture.telemetry.flush(SOON)).isTrue();
-    fixture.append(new CheckpointSaved("twice", 1, lost, new Checkpoint("c", 1, 1, 10, null)));
+    fixture.append(
+        new CheckpointSaved("twice", 1, lost, new Checkpoint("c", 1, 1, 10, null, null, null)));
     fixture.append(new AttemptLost("twice", 1, lost, "WORKER_LOST"));
     fixture.attempt("twice", 2, 10);
     fixture.telemetry.sendLogLine(LiveStreamFixture.line("twice", 1, 21));

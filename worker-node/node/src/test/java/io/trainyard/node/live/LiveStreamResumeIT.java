@@ -141,7 +141,7 @@ class LiveStreamResumeIT extends LiveStreamClients {
   @Test
   void reportsAGapForStateChangesThatTheNodeNoLongerKeeps() throws Exception {
     fixture.submitted("changed");
-    fixture.append(new CancelRequested("changed"));
+    fixture.append(new CancelRequested("changed", null, null));
     RecordingSubscriber first = new RecordingSubscriber();
     String id;
     try (Subscription unused = fixture.live.subscribe(null, null, first)) {

@@ -72,7 +72,8 @@ class BackgroundDatasetLookupTest {
       storing = List.of(new Storing("mnist", Step.STORING, 31_805, 70_000));
       reasonMeanwhile = reason();
       storing = List.of();
-      return new StoreAnswer("stored", "f5", "mnist", "x", false, 70_000, 12, 5, 4, 1, 2.0);
+      return new StoreAnswer(
+          "stored", "f5", "mnist", "x", false, 70_000, 12, 5, 4, 1, 2.0, null, null);
     }
 
     @Override
@@ -88,7 +89,7 @@ class BackgroundDatasetLookupTest {
 
     @Override
     public DatasetList list() {
-      return new DatasetList(List.of(), storing);
+      return new DatasetList(List.of(), storing, null);
     }
 
     @Override
@@ -131,7 +132,7 @@ class BackgroundDatasetLookupTest {
 
     assertThat(datasets.reasonMeanwhile)
         .isEqualTo("waits for MNIST, which the master is storing (31,805 of 70,000 items)");
-    assertThat(gate.lookUp("mnist")).isEqualTo(new DatasetReadiness.Answer.Ready("f5"));
+    assertThat(gate.lookUp("mnist")).isEqualTo(new DatasetReadiness.Answer.Ready("f5", List.of()));
     assertThat(background).isEmpty();
   }
 

@@ -70,7 +70,7 @@ class CloneSettingsTest {
   @Test
   void givenMirroringStaysThroughClonesAndRetriesWithAWarningForArrows() throws IOException {
     Run first = cloneOf(submit(CNN, "{'dataset':'badges'}"), "{'mirror':true}");
-    journal.scenario.then(new CancelRequested(first.id()));
+    journal.scenario.then(new CancelRequested(first.id(), null, null));
     Run retried = submissions.retry(first.id(), null);
 
     Run clone = cloneOf(retried, "{'dataset':'arrows'}");
@@ -145,7 +145,7 @@ class CloneSettingsTest {
         .put("id", id)
         .put("trainingItems", trainingItems)
         .put("storedAt", "2999-01-01T00:00:00Z");
-    second.putPOJO("version", new VersionInfo(2, first.id(), changes));
+    second.putPOJO("version", new VersionInfo(2, first.id(), changes, null));
     datasets.versions = List.of(Json.read(Json.bytes(second), DatasetView.class), first);
   }
 
@@ -184,8 +184,8 @@ class CloneSettingsTest {
   @Test
   void theIgnoredDropoutOfAReleasedRunActsInItsCloneAndNotInItsRetry() throws IOException {
     var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("layers", "resnet-8", "dropout", 0.5));
-    Run parent = released(new RunSpec(CNN, "badges", stored, null, List.of()));
-    journal.scenario.then(new CancelRequested(parent.id()));
+    Run parent = released(RunSpec.of(CNN, "badges", stored, null, List.of()));
+    journal.scenario.then(new CancelRequested(parent.id(), null, null));
 
     Run clone = cloneOf(parent, "{}");
     Run retry = submissions.retry(parent.id(), null);
@@ -217,8 +217,8 @@ class CloneSettingsTest {
   @Test
   void aReleasedRunThatMirrorsAveragesInItsCloneAndNotInItsRetry() throws IOException {
     var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("mirror", true));
-    Run parent = released(new RunSpec(CNN, "badges", stored, null, List.of()));
-    journal.scenario.then(new CancelRequested(parent.id()));
+    Run parent = released(RunSpec.of(CNN, "badges", stored, null, List.of()));
+    journal.scenario.then(new CancelRequested(parent.id(), null, null));
 
     Run clone = cloneOf(parent, "{}");
 

@@ -40,13 +40,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /** Derived runs and idempotency keys. */
 class DerivedRunsTest {
-  private static final Checkpoint SAVED = new Checkpoint("c", 7, 2, 16, 0.9);
+  private static final Checkpoint SAVED = new Checkpoint("c", 7, 2, 16, 0.9, null, null);
 
   private final InMemoryJournal journal = new InMemoryJournal();
   private final InMemoryDatasets datasets = new InMemoryDatasets();
@@ -89,7 +90,7 @@ class DerivedRunsTest {
     for (Run run :
         List.of(
             submissions.retry("t1", "k"),
-            submissions.continueRun("t1", new ContinueRequest(1), null),
+            submissions.continueRun("t1", new ContinueRequest(1, null), null),
             submissions.cloneRun("t1", CloneRequest.SAME, null))) {
       assertThat(run.priority()).isZero();
       assertThat(run.spec().workers()).isNull();
@@ -120,7 +121,7 @@ class DerivedRunsTest {
         List.of(
             scenario.run("t1"),
             submissions.retry("t1", "k"),
-            submissions.continueRun("t1", new ContinueRequest(1), null),
+            submissions.continueRun("t1", new ContinueRequest(1, null), null),
             submissions.cloneRun("t1", CloneRequest.SAME, null))) {
       assertThat(run.spec().choice()).isEqualTo(weaker.choice());
     }
@@ -132,9 +133,10 @@ class DerivedRunsTest {
     Owner owner = scenario.worker("worker-1");
     scenario.running("a", owner).then(new Succeeded("a", 1, owner, RunScenario.result()));
 
-    Run run = submissions.continueRun("a", new ContinueRequest(4), null);
+    Run run = submissions.continueRun("a", new ContinueRequest(4, null), null);
 
-    assertThat(run.submission().startFrom()).isEqualTo(new Checkpoint("m", 1, 1, 10, 0.9));
+    assertThat(run.submission().startFrom())
+        .isEqualTo(new Checkpoint("m", 1, 1, 10, 0.9, null, null));
     assertThat(run.spec().hyperparameters())
         .isEqualTo(RunScenario.spec().hyperparameters().withEpochs(1 + 4));
     assertThat(run.resumeCheckpoint())
@@ -144,21 +146,22 @@ class DerivedRunsTest {
   @Test
   void continuationStartsFromTheLastOrTheBestNetwork() {
     Owner owner = scenario.worker("worker-1");
-    Checkpoint last = new Checkpoint("c", 7, 2, 20, 0.8);
+    Checkpoint last = new Checkpoint("c", 7, 2, 20, 0.8, null, null);
     scenario.running("a", owner).then(new CheckpointSaved("a", 1, owner, last));
     scenario.then(new Succeeded("a", 1, owner, RunScenario.resultOfFirstEpoch()));
 
-    Run fromLast = submissions.continueRun("a", new ContinueRequest(4), null);
+    Run fromLast = submissions.continueRun("a", new ContinueRequest(4, null), null);
     Run fromBest = submissions.continueRun("a", new ContinueRequest(4, "best"), null);
 
     assertThat(fromLast.submission().startFrom()).isEqualTo(last);
-    assertThat(fromBest.submission().startFrom()).isEqualTo(new Checkpoint("m", 1, 2, 20, 0.9));
+    assertThat(fromBest.submission().startFrom())
+        .isEqualTo(new Checkpoint("m", 1, 2, 20, 0.9, null, null));
     assertThat(fromLast.spec().hyperparameters()).isEqualTo(fromBest.spec().hyperparameters());
     assertThat(fromLast.spec().hyperparameters().epochs()).isEqualTo(2 + 4);
     assertThat(journal.registry().continuedEpoch(fromLast)).contains(1);
     assertThat(journal.registry().continuedEpoch(fromBest)).contains(1);
     assertThat(journal.registry().continuedEpoch(scenario.run("a"))).isEmpty();
-    scenario.then(new CancelRequested(fromLast.id()));
+    scenario.then(new CancelRequested(fromLast.id(), null, null));
     assertThat(derivedRuns.retry(scenario.run(fromLast.id()), journal.registry()).startFrom())
         .isEqualTo(last);
   }
@@ -172,7 +175,7 @@ class DerivedRunsTest {
     failed("young");
 
     assertRefused(
-        () -> derivedRuns.continueRun(scenario.run("best"), new ContinueRequest(1)),
+        () -> derivedRuns.continueRun(scenario.run("best"), new ContinueRequest(1, null)),
         "only its best network is stored");
     assertRefused(
         () -> derivedRuns.continueRun(scenario.run("last"), new ContinueRequest(1, "best")),
@@ -190,9 +193,9 @@ class DerivedRunsTest {
     steer("a", owner, SteerKey.LEARNING_RATE, 0.5);
     scenario.then(new SteerRequested("a", SteerKey.EPOCHS, 50));
     scenario.then(new CheckpointSaved("a", 1, owner, SAVED));
-    scenario.then(new Failed("a", 1, owner, new RunError("OUT_OF_MEMORY", "why"), 20));
+    scenario.then(new Failed("a", 1, owner, RunError.of("OUT_OF_MEMORY", "why"), 20));
 
-    Run run = submissions.continueRun("a", new ContinueRequest(2), null);
+    Run run = submissions.continueRun("a", new ContinueRequest(2, null), null);
 
     assertThat(run.submission().startFrom()).isEqualTo(SAVED);
     assertThat(run.spec().hyperparameters().epochs()).isEqualTo(SAVED.epoch() + 2);
@@ -205,9 +208,9 @@ class DerivedRunsTest {
     scenario.running("a", owner);
     steer("a", owner, SteerKey.LEARNING_RATE, 5);
     scenario.then(new CheckpointSaved("a", 1, owner, SAVED));
-    scenario.then(new Failed("a", 1, owner, new RunError("DIVERGED", "why"), 20));
+    scenario.then(new Failed("a", 1, owner, RunError.of("DIVERGED", "why"), 20));
 
-    Run run = submissions.continueRun("a", new ContinueRequest(2), null);
+    Run run = submissions.continueRun("a", new ContinueRequest(2, null), null);
 
     assertThat(run.submission().startFrom()).isEqualTo(SAVED);
     assertThat(run.spec().hyperparameters().learningRate())
@@ -226,15 +229,15 @@ class DerivedRunsTest {
     scenario.then(new ModelRemoved("gone", "m"));
 
     assertRefused(
-        () -> derivedRuns.continueRun(scenario.run("lives"), new ContinueRequest(1)),
+        () -> derivedRuns.continueRun(scenario.run("lives"), new ContinueRequest(1, null)),
         "RUNNING: it has not ended");
     assertRefused(
         () -> derivedRuns.retry(scenario.run("lives"), journal.registry()), "it has not ended");
     assertRefused(
-        () -> derivedRuns.continueRun(scenario.run("young"), new ContinueRequest(1)),
+        () -> derivedRuns.continueRun(scenario.run("young"), new ContinueRequest(1, null)),
         "before its first checkpoint");
     assertRefused(
-        () -> derivedRuns.continueRun(scenario.run("gone"), new ContinueRequest(1)),
+        () -> derivedRuns.continueRun(scenario.run("gone"), new ContinueRequest(1, null)),
         "its model has been removed");
   }
 
@@ -242,8 +245,8 @@ class DerivedRunsTest {
   void retryOfAContinuationStartsFromTheSameCheckpoint() {
     Owner owner = scenario.worker("worker-1");
     scenario.running("a", owner).then(new Succeeded("a", 1, owner, RunScenario.result()));
-    Run child = submissions.continueRun("a", new ContinueRequest(1), "k");
-    scenario.then(new CancelRequested(child.id()));
+    Run child = submissions.continueRun("a", new ContinueRequest(1, null), "k");
+    scenario.then(new CancelRequested(child.id(), null, null));
 
     NewRun again = derivedRuns.retry(scenario.run(child.id()), journal.registry());
 
@@ -255,7 +258,7 @@ class DerivedRunsTest {
     Owner owner = scenario.worker("worker-1");
     scenario.running("a", owner);
     CloneRequest changes =
-        new CloneRequest("lstm", null, 9, null, null, null, null, "x", List.of("t"), 5);
+        new CloneRequest("lstm", null, 9, null, null, null, null, "x", List.of("t"), 5, Map.of());
 
     Run run = submissions.cloneRun("a", changes, null);
 
@@ -282,10 +285,10 @@ class DerivedRunsTest {
   void keyReturnsTheSameRunEvenIfItsParentHasChanged() {
     Owner owner = scenario.worker("worker-1");
     scenario.running("a", owner).then(new Succeeded("a", 1, owner, RunScenario.result()));
-    Run first = submissions.continueRun("a", new ContinueRequest(1), "k");
+    Run first = submissions.continueRun("a", new ContinueRequest(1, null), "k");
     scenario.then(new ModelRemoved("a", "m"));
 
-    Run second = submissions.continueRun("a", new ContinueRequest(1), "k");
+    Run second = submissions.continueRun("a", new ContinueRequest(1, null), "k");
 
     assertThat(second.id()).isEqualTo(first.id());
     assertThatThrownBy(() -> submissions.retry("a", "k"))
@@ -298,7 +301,7 @@ class DerivedRunsTest {
   void modelCannotBeRemovedWhileARunContinuesFromIt() {
     Owner owner = scenario.worker("worker-1");
     scenario.running("a", owner).then(new Succeeded("a", 1, owner, RunScenario.result()));
-    Run child = submissions.continueRun("a", new ContinueRequest(1), "k");
+    Run child = submissions.continueRun("a", new ContinueRequest(1, null), "k");
     List<String> deleted = new ArrayList<>();
     ModelService models =
         new ModelService(
@@ -307,7 +310,7 @@ class DerivedRunsTest {
             deleted::add,
             new StoredModelOnnxWriter(
                 (id, out) -> false,
-                model -> new PicturePreparation(Fit.PAD),
+                model -> PicturePreparation.of(Fit.PAD),
                 file -> Path.of(file.name()),
                 id -> Optional.empty()),
             (run, threshold) -> null);
@@ -318,7 +321,7 @@ class DerivedRunsTest {
         .hasMessageContaining(child.id());
     assertThat(deleted).isEmpty();
 
-    scenario.then(new CancelRequested(child.id()));
+    scenario.then(new CancelRequested(child.id(), null, null));
     models.remove("m");
     assertThat(deleted).containsExactly("m");
   }
@@ -326,7 +329,8 @@ class DerivedRunsTest {
   @Test
   void sameKeyWithAnotherPriorityIsRefused() {
     TaskRequest usual = TaskRequest.DEFAULTS;
-    TaskRequest urgent = new TaskRequest(null, null, null, null, null, null, null, null, 7);
+    TaskRequest urgent =
+        new TaskRequest(null, null, null, null, null, null, null, null, 7, Map.of());
 
     String id = submissions.submit(ModelType.MLP, urgent, "k").runId();
 
@@ -339,7 +343,7 @@ class DerivedRunsTest {
   private void failed(String runId) {
     Owner owner = scenario.worker("worker-" + runId);
     scenario.running(runId, owner);
-    scenario.then(new Failed(runId, 1, owner, new RunError("DIVERGED", "why"), 3));
+    scenario.then(new Failed(runId, 1, owner, RunError.of("DIVERGED", "why"), 3));
   }
 
   private void steer(String runId, Owner owner, SteerKey key, double value) {

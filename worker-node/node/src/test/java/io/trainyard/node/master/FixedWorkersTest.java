@@ -73,7 +73,7 @@ class FixedWorkersTest {
   @Test
   void aRetryOfAReleasedRunKeepsItsMethodAndSaysSo() throws IOException {
     Run parent = journal.scenario.then(Submitted.of("old", released(), "hash")).run("old");
-    journal.scenario.then(new CancelRequested("old"));
+    journal.scenario.then(new CancelRequested("old", null, null));
 
     Run retry = submissions.retry("old", null);
     Run clone = cloneOf(parent, "{}");
@@ -113,7 +113,7 @@ class FixedWorkersTest {
 
   private static RunSpec released() {
     var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("optimizer", "muon"));
-    return new RunSpec(CNN, "badges", stored, null, List.of(), 2);
+    return RunSpec.of(CNN, "badges", stored, null, List.of(), 2);
   }
 
   private Run submit(String fields) throws IOException {

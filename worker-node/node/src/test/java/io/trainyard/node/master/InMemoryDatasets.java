@@ -22,6 +22,7 @@ import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.service.UploadedFile;
+import io.trainyard.node.testing.SampleRecords;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -88,6 +89,9 @@ public final class InMemoryDatasets implements Datasets {
         null,
         null,
         tagLabel,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -154,7 +158,7 @@ public final class InMemoryDatasets implements Datasets {
   public DatasetManifest manifest(String id) {
     DatasetSplit split = new DatasetSplit(itemsInManifest, List.of());
     if (numberLabel != null) {
-      return new DatasetManifest(
+      return SampleRecords.datasetManifest(
           DatasetManifest.IMAGE_CLASSIFICATION,
           itemShape,
           1,
@@ -165,10 +169,11 @@ public final class InMemoryDatasets implements Datasets {
           split,
           split,
           split,
-          new PicturePreparation(PicturePreparation.Fit.PAD, null, numberLabel));
+          new PicturePreparation(
+              PicturePreparation.Fit.PAD, null, numberLabel, null, null, null, null));
     }
     if (DatasetManifest.TABULAR_CLASSIFICATION.equals(kind)) {
-      return new DatasetManifest(
+      return SampleRecords.datasetManifest(
           DatasetManifest.TABULAR_CLASSIFICATION,
           itemShape,
           classes,

@@ -30,6 +30,7 @@ import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.run.RunViews;
+import io.trainyard.node.testing.SampleRecords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -100,7 +101,8 @@ class ModelServiceTest {
     Owner owner = scenario.worker("worker-2");
     List<List<Integer>> confusion = List.of(List.of(4, 1), List.of(0, 5));
     PhaseTimes times = new PhaseTimes(0, 1, 0, 0, 0);
-    RunResult two = new RunResult("feed0003", 1, 1, 1, 1, 0.1, 0.9, 0.9, 0.2, confusion, 1, times);
+    RunResult two =
+        SampleRecords.runResult("feed0003", 1, 1, 1, 1, 0.1, 0.9, 0.9, 0.2, confusion, 1, times);
     scenario.running("run-c", owner).then(new Succeeded("run-c", 1, owner, two));
 
     assertThat(service.setThreshold("run-c", new Threshold(0.3)).threshold()).isEqualTo(0.3);
@@ -136,7 +138,7 @@ class ModelServiceTest {
     scenario
         .then(
             Submitted.of(
-                "run-c", new RunSpec(ModelType.MLP, "table", asked, null, List.of()), "hash"))
+                "run-c", RunSpec.of(ModelType.MLP, "table", asked, null, List.of()), "hash"))
         .opened("run-c", 1)
         .then(new Claimed("run-c", 1, owner))
         .then(new Started("run-c", 1, owner, 0, RunScenario.START, RunScenario.START))
@@ -149,11 +151,11 @@ class ModelServiceTest {
   void findsAModelByTheNameOfItsRunUnlessTwoShareIt() {
     scenario.submitted("waits");
     for (String run : List.of("run-a", "waits")) {
-      scenario.then(new Annotated(run, "first try", null, null, null));
+      scenario.then(new Annotated(run, "first try", null, null, null, null, null));
     }
     assertThat(service.find("first try").runId()).isEqualTo("run-a");
 
-    scenario.then(new Annotated("run-b", "first try", null, null, null));
+    scenario.then(new Annotated("run-b", "first try", null, null, null, null, null));
     assertRefused(
         () -> service.find("first try"),
         ErrorCode.INVALID_REQUEST,
@@ -237,7 +239,7 @@ class ModelServiceTest {
 
   private static RunResult result(String modelId) {
     RunResult some = RunScenario.result();
-    return new RunResult(
+    return SampleRecords.runResult(
         modelId,
         some.modelBytes(),
         some.parameters(),

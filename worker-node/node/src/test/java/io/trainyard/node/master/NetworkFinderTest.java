@@ -111,7 +111,7 @@ class NetworkFinderTest {
     scenario.running("run", owner);
     assertThat(find(warning).findings()).extracting(Finding::remedy).containsExactly(steer);
 
-    scenario.then(new JournalEvent.Failed("run", 1, owner, new RunError("DIVERGED", "NaN"), 1));
+    scenario.then(new JournalEvent.Failed("run", 1, owner, RunError.of("DIVERGED", "NaN"), 1));
 
     assertThat(find(warning).findings())
         .extracting(Finding::remedy)
@@ -158,6 +158,7 @@ class NetworkFinderTest {
         null,
         0.01,
         new NetworkSample(at, List.of()),
-        findings);
+        findings,
+        null);
   }
 }

@@ -52,7 +52,10 @@ class QueuedVersionTest {
         null,
         null,
         null,
-        number == 1 ? null : new VersionInfo(number, "id" + (number - 1), changes));
+        number == 1 ? null : new VersionInfo(number, "id" + (number - 1), changes, null),
+        null,
+        null,
+        null);
   }
 
   @ParameterizedTest
@@ -78,7 +81,7 @@ class QueuedVersionTest {
     InMemoryDatasets datasets = new InMemoryDatasets();
     RunScenario scenario = new RunScenario();
     scenario.then(
-        new JournalEvent.Submitted("a", noted("trash", 1), "hash", null, null, null, null));
+        new JournalEvent.Submitted("a", noted("trash", 1), "hash", null, null, null, null, null));
     // The second version is stored long after the submission.
     int later = Integer.MAX_VALUE;
     datasets.versions = List.of(version("trash", later), version("trash", 1));
@@ -100,7 +103,8 @@ class QueuedVersionTest {
 
     lookup.lookUp("trash@2");
 
-    assertThat(lookup.lookUp("trash@2")).isEqualTo(new DatasetReadiness.Answer.Ready("id2"));
+    assertThat(lookup.lookUp("trash@2"))
+        .isEqualTo(new DatasetReadiness.Answer.Ready("id2", List.of()));
     assertThat(lookup.earlierVersions("id2")).containsExactly("id1");
   }
 
@@ -109,13 +113,13 @@ class QueuedVersionTest {
     DatasetManifest manifest =
         DatasetManifest.ofPictures(List.of(2), List.of("a", "b"), false, split, split, split);
     RunSpec spec =
-        new RunSpec(
+        RunSpec.of(
             ModelType.MLP,
             name,
             new Hyperparameters(1, 1, 0.1, 1, Map.of()),
             null,
             List.of(),
             null);
-    return new TrainingData(version(name, number), manifest).noteIn(spec);
+    return new TrainingData(version(name, number), manifest, () -> false).noteIn(spec);
   }
 }

@@ -26,8 +26,9 @@ class RunSearchTest {
     Owner owner = scenario.worker("worker-1");
     scenario.running("done", owner).then(new Succeeded("done", 1, owner, RunScenario.result()));
     scenario.submitted("first").submitted("second").submitted("old");
-    scenario.then(new Annotated("old", "Night Two", List.of("slow"), null, true));
-    scenario.then(new Annotated("second", "night one", List.of("slow", "x"), null, null));
+    scenario.then(new Annotated("old", "Night Two", List.of("slow"), null, true, null, null));
+    scenario.then(
+        new Annotated("second", "night one", List.of("slow", "x"), null, null, null, null));
     scenario.then(new PriorityChanged("second", 3));
   }
 
@@ -45,7 +46,8 @@ class RunSearchTest {
     assertThat(ids(query(null, null, "NIGHT", Archived.ALL))).containsExactly("old", "second");
     assertThat(ids(query(null, "x", "two", Archived.ALL))).isEmpty();
     assertThat(ids(query(null, null, "irs", Archived.ALL))).containsExactly("first");
-    RunQuery lstm = new RunQuery(null, ModelType.LSTM, null, null, Archived.ALL, Sort.NEWEST, 9, 0);
+    RunQuery lstm =
+        new RunQuery(null, ModelType.LSTM, null, null, Archived.ALL, Sort.NEWEST, 9, 0, null, null);
     assertThat(ids(lstm)).isEmpty();
   }
 
@@ -65,11 +67,11 @@ class RunSearchTest {
   }
 
   private static RunQuery usual(Sort sort) {
-    return new RunQuery(null, null, null, null, Archived.FALSE, sort, 9, 0);
+    return new RunQuery(null, null, null, null, Archived.FALSE, sort, 9, 0, null, null);
   }
 
   private static RunQuery query(
       @Nullable RunState state, @Nullable String tag, @Nullable String text, Archived archived) {
-    return new RunQuery(state, null, tag, text, archived, Sort.NEWEST, 9, 0);
+    return new RunQuery(state, null, tag, text, archived, Sort.NEWEST, 9, 0, null, null);
   }
 }

@@ -129,7 +129,8 @@ class SearchFinalTest {
 
   @Test
   void theDefaultRunOfTheUserIsNotTrainedAgain() {
-    TaskRequest plain = new TaskRequest("mnist", null, null, null, null, null, null, null, null);
+    TaskRequest plain =
+        new TaskRequest("mnist", null, null, null, null, null, null, null, null, Map.of());
     RunSpec usual =
         means
             .settings()
@@ -148,7 +149,8 @@ class SearchFinalTest {
   @Test
   void withoutAWinnerTheBestTrialCompetesOnTheTestItems() {
     SearchView search = afterTrials(Map.of());
-    journal.scenario.then(new JournalEvent.CancelRequested(search.finalRunIds().get(0)));
+    journal.scenario.then(
+        new JournalEvent.CancelRequested(search.finalRunIds().get(0), null, null));
     succeed(search.finalRunIds().get(1), 0.6, 1300);
 
     step();
@@ -265,6 +267,8 @@ class SearchFinalTest {
             null,
             Estimate.ofAccuracy(accuracy, 0.5, items, items)
                 .limitedTo(Estimate.ofAccuracy(promised, 0.5, items, items)),
+            List.of(),
+            null,
             List.of());
     journal
         .scenario

@@ -51,7 +51,8 @@ class SearchServiceTest {
           Clock.systemUTC());
 
   private static SearchRequest request(Map<String, String> space) {
-    TaskRequest run = new TaskRequest(null, null, null, null, null, null, "digits", null, null);
+    TaskRequest run =
+        new TaskRequest(null, null, null, null, null, null, "digits", null, null, Map.of());
     return new SearchRequest("mlp", space, null, null, null, run);
   }
 
@@ -179,7 +180,7 @@ class SearchServiceTest {
     SearchRequest request = request(Map.of("dropout", "0,0.5"));
     String id = searches.submit(request, "k", null).searchId();
     searches.control(id, SearchAction.CANCEL);
-    journal.scenario.then(new SearchEnded(id, null, null));
+    journal.scenario.then(new SearchEnded(id, null, null, null));
     searches.remove(id);
 
     assertThat(refusal(request, "k").code()).isEqualTo(ErrorCode.IDEMPOTENCY_CONFLICT);
@@ -230,9 +231,9 @@ class SearchServiceTest {
             .succeeded(2, 0.9)
             .runningTrial()
             .reported(3, 1, 0.95);
-    journal.scenario.then(new CancelRequested("t3", "was stopped"));
+    journal.scenario.then(new CancelRequested("t3", "was stopped", null));
     journal.scenario.then(new HandedOver("t3", 1, scenario.owner, "CANCEL", 10));
-    journal.scenario.then(new SearchEnded(SearchScenario.SEARCH, "t2", "best"));
+    journal.scenario.then(new SearchEnded(SearchScenario.SEARCH, "t2", "best", null));
     return scenario;
   }
 

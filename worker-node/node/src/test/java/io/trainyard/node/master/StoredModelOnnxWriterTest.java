@@ -77,7 +77,7 @@ class StoredModelOnnxWriterTest extends VersionsFixture {
               copy.write(file);
               return true;
             },
-            model -> new PicturePreparation(Fit.PAD),
+            model -> PicturePreparation.of(Fit.PAD),
             weights -> {
               throw new IOException("this model has no encoder");
             },
@@ -101,7 +101,7 @@ class StoredModelOnnxWriterTest extends VersionsFixture {
     StoredModelOnnxWriter exporter =
         new StoredModelOnnxWriter(
             (id, out) -> false,
-            model -> new PicturePreparation(Fit.PAD),
+            model -> PicturePreparation.of(Fit.PAD),
             file -> Path.of(file.name()),
             id -> Optional.empty());
 

@@ -47,7 +47,8 @@ class SubmissionServiceTest {
   @Test
   void missingSettingsFitTheDataset() {
     storeTable();
-    TaskRequest request = new TaskRequest(null, 7, null, null, null, null, null, null, null);
+    TaskRequest request =
+        new TaskRequest(null, 7, null, null, null, null, null, null, null, Map.of());
 
     Hyperparameters settings = submit(ModelType.MLP, request).spec().hyperparameters();
 
@@ -106,7 +107,8 @@ class SubmissionServiceTest {
   @CsvSource({"2, true", "8, true", "9, false", "64, false"})
   void aSmallDatasetRefusesMoreWorkersThanABatchHasItems(int workers, boolean accepted) {
     datasets.trainingItems = 40;
-    TaskRequest request = new TaskRequest(null, null, 8, null, null, workers, null, null, null);
+    TaskRequest request =
+        new TaskRequest(null, null, 8, null, null, workers, null, null, null, Map.of());
 
     if (accepted) {
       assertThat(submit(ModelType.MLP, request).spec().workers()).isEqualTo(workers);
@@ -121,7 +123,8 @@ class SubmissionServiceTest {
   @Test
   void theDefaultBatchOfASmallDatasetLimitsItsWorkers() {
     datasets.trainingItems = 40;
-    TaskRequest request = new TaskRequest(null, null, null, null, null, 64, null, null, null);
+    TaskRequest request =
+        new TaskRequest(null, null, null, null, null, 64, null, null, null, Map.of());
 
     assertThatThrownBy(() -> submit(ModelType.MLP, request))
         .hasMessageContaining(", the batch size, not 64");
@@ -223,8 +226,10 @@ class SubmissionServiceTest {
         () -> {
           throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "Cassandra is down.");
         };
-    TaskRequest open = new TaskRequest("iris", 7, null, null, null, null, null, null, null);
-    TaskRequest complete = new TaskRequest("iris", 7, 16, null, null, null, null, null, null);
+    TaskRequest open =
+        new TaskRequest("iris", 7, null, null, null, null, null, null, null, Map.of());
+    TaskRequest complete =
+        new TaskRequest("iris", 7, 16, null, null, null, null, null, null, Map.of());
 
     assertThatThrownBy(() -> submit(ModelType.MLP, open))
         .isInstanceOfSatisfying(
@@ -249,14 +254,15 @@ class SubmissionServiceTest {
 
   @Test
   void runsWithoutANameGetDifferentOnes() {
-    TaskRequest unnamed = new TaskRequest(null, null, null, null, null, null, null, null, null);
+    TaskRequest unnamed =
+        new TaskRequest(null, null, null, null, null, null, null, null, null, Map.of());
     String first = submissions.submit(ModelType.CNN, unnamed, null).runId();
-    journal.scenario.then(new CancelRequested(first));
+    journal.scenario.then(new CancelRequested(first, null, null));
 
     assertThat(name(first)).isEqualTo("mnist-cnn-1");
     assertThat(name(submissions.retry(first, null).id())).isEqualTo("mnist-cnn-2");
     CloneRequest asMlp =
-        new CloneRequest("mlp", null, null, null, null, null, null, null, null, null);
+        new CloneRequest("mlp", null, null, null, null, null, null, null, null, null, Map.of());
     assertThat(name(submissions.cloneRun(first, asMlp, null).id())).isEqualTo("mnist-mlp-1");
   }
 

@@ -53,6 +53,9 @@ public record TestHeartbeat(Owner owner, long foldedOffset, int freeSlots, boole
         List.of(),
         lacksJournal,
         leaving,
-        Instant.EPOCH);
+        Instant.EPOCH,
+        null,
+        null,
+        null);
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.testing.SampleRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,10 +69,11 @@ class WorkerRegistryTest {
   @Test
   void helpersOfARunAreKnownFromItsProgress() {
     RunWorkers workers =
-        new RunWorkers(
+        RunWorkers.unlimited(
             2, 0.1, List.of(new WorkerSpeed("worker-1", 900), new WorkerSpeed("worker-2", 800)));
     RunProgress run =
-        new RunProgress("3f2a", 1, RunProgress.Phase.TRAINING, 1, 2, 5, 9, 0.5, 1700.0, workers);
+        SampleRecords.runProgress(
+            "3f2a", 1, RunProgress.Phase.TRAINING, 1, 2, 5, 9, 0.5, 1700.0, workers);
     registry.onHeartbeat(TestHeartbeat.of(new Owner("worker-1", 2)).training(run), Instant.EPOCH);
 
     assertThat(registry.helpedRuns()).containsEntry("worker-2", "3f2a");
@@ -94,7 +96,8 @@ class WorkerRegistryTest {
             null,
             Instant.EPOCH,
             null,
-            "3f2a"),
+            "3f2a",
+            null),
         Instant.EPOCH);
 
     assertThat(registry.helpedRuns()).containsEntry("worker-2", "3f2a");

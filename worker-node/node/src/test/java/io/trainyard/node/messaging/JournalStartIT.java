@@ -106,7 +106,7 @@ class JournalStartIT {
         "dataset",
         new Started(id, 1, OWNER, 0, RunScenario.START, RunScenario.START),
         IntStream.rangeClosed(1, CHECKPOINTS)
-            .mapToObj(k -> new Checkpoint("c" + k, 4_000_000, k, 400L * k, 0.9))
+            .mapToObj(k -> new Checkpoint("c" + k, 4_000_000, k, 400L * k, 0.9, null, null))
             .toList(),
         new Succeeded(id, 1, OWNER, RunScenario.result()));
   }

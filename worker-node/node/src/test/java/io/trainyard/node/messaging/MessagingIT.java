@@ -27,6 +27,7 @@ import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
 import io.trainyard.store.log.LogWriter;
@@ -116,7 +117,7 @@ class MessagingIT {
     List<Integer> row = Collections.nCopies(1_000, 999_999);
     List<List<Integer>> confusion = Collections.nCopies(1_000, row);
     RunResult result =
-        new RunResult(
+        SampleRecords.runResult(
             "m", 1, 1, 1, 10, 0.1, 0.9, 0.9, 0.2, confusion, 1000, new PhaseTimes(0, 1, 0, 0, 0));
     try (LogJournal journal = new LogJournal(log)) {
       journal.start().join();
@@ -143,7 +144,7 @@ class MessagingIT {
     try (LogJournal master = new LogJournal(log)) {
       master.start().join();
       append(master, Submitted.of("over", RunScenario.spec(), "hash"));
-      append(master, new CancelRequested("over"));
+      append(master, new CancelRequested("over", null, null));
       open = append(master, Submitted.of("open", RunScenario.spec(), "hash"));
       master.saveWorkerStart().join();
     }
@@ -205,7 +206,7 @@ class MessagingIT {
   }
 
   static Metric point(String runId, long i) {
-    return new Metric.Iteration(
+    return SampleRecords.iteration(
         runId, 1, i, "worker-1", 1, 1, i, 1_000, 0.5, 100, Instant.parse("2026-01-01T00:00:00Z"));
   }
 

@@ -25,6 +25,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.run.FinishedRun;
 import io.trainyard.node.search.RunIds;
+import io.trainyard.node.testing.SampleRecords;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +85,8 @@ final class MonthOfRuns {
             null,
             number % 3 == 0 ? "experiment " + number : null,
             number % 2 == 0 ? List.of("week-" + number / (7 * RUNS_A_DAY)) : List.of(),
-            null)
+            null,
+            Map.of())
         .toSpec(trained.model());
   }
 
@@ -99,7 +101,7 @@ final class MonthOfRuns {
             spec(written),
             trained.datasetId(),
             -100);
-    writer.append(now(), new SearchSubmitted(id, search, hash(id)));
+    writer.append(now(), new SearchSubmitted(id, search, hash(id), null));
     List<Map<String, Object>> settings = TrialSettingsGenerator.all(search);
     String best = "";
     for (int i = 0; i < TRIALS; i++) {
@@ -107,7 +109,7 @@ final class MonthOfRuns {
           writeRun(
               TrialSettingsGenerator.run(search, i + 1, settings.get(i)), new Trial(id, i + 1));
     }
-    writer.append(now(), new SearchEnded(id, best, "best-of-search-" + number));
+    writer.append(now(), new SearchEnded(id, best, "best-of-search-" + number, null));
   }
 
   private String writeRun(RunSpec spec, @Nullable Trial trial) {
@@ -121,9 +123,9 @@ final class MonthOfRuns {
             id, 1, owner, 0, writer.position(Topics.METRICS, id), writer.position(Topics.LOGS, id));
     OwnerEvent end =
         fails
-            ? new Failed(id, 1, owner, new RunError("DIVERGED", "The loss is not a number."), 50)
+            ? new Failed(id, 1, owner, RunError.of("DIVERGED", "The loss is not a number."), 50)
             : new Succeeded(id, 1, owner, result);
-    Submitted submitted = new Submitted(id, spec, hash(id), null, null, null, trial);
+    Submitted submitted = new Submitted(id, spec, hash(id), null, null, null, trial, null);
     FinishedRun run =
         new FinishedRun(
             submitted, Objects.requireNonNull(trained.datasetId()), started, checkpoints(), end);
@@ -153,7 +155,8 @@ final class MonthOfRuns {
     for (int epoch = 1; epoch <= EPOCHS; epoch++) {
       double accuracy = 0.9 - 0.3 / epoch;
       saved.add(
-          new Checkpoint(result.modelId(), result.modelBytes(), epoch, 10L * epoch, accuracy));
+          new Checkpoint(
+              result.modelId(), result.modelBytes(), epoch, 10L * epoch, accuracy, null, null));
     }
     return saved;
   }
@@ -167,7 +170,7 @@ final class MonthOfRuns {
         long iteration = 10L * (epoch - 1) + 3L * point;
         at = at.plusMillis(50);
         Metric metric =
-            new Metric.Iteration(
+            SampleRecords.iteration(
                 id,
                 1,
                 ++sequence,
@@ -183,7 +186,20 @@ final class MonthOfRuns {
       }
       Metric metric =
           new Metric.Epoch(
-              id, 1, ++sequence, worker, epoch, EPOCHS, 10L * epoch, 0.5, 0.6, 0.8, 1, 9_000, at);
+              id,
+              1,
+              ++sequence,
+              worker,
+              epoch,
+              EPOCHS,
+              10L * epoch,
+              0.5,
+              0.6,
+              0.8,
+              1,
+              9_000,
+              at,
+              null);
       writer.send(Topics.METRICS, id, at, metric);
     }
     for (int line = 1; line <= LINES; line++) {

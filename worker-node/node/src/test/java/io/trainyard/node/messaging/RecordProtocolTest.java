@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RecordProtocolTest {
   private static final RunSpec USUAL = RunScenario.spec();
   private static final RunSpec WITH_DROPOUT =
-      new RunSpec(
+      RunSpec.of(
           ModelType.MLP,
           "mnist",
           new Hyperparameters(3, 128, 0.001, 42, Map.of("dropout", 0.2)),
@@ -38,8 +38,9 @@ class RecordProtocolTest {
     Trial trial = new Trial("s", 1);
 
     assertThat(RecordProtocol.of(Submitted.of("a", WITH_DROPOUT, "hash"))).isEqualTo(2);
-    assertThat(RecordProtocol.of(new Task("a", 1, WITH_DROPOUT, "d", 7))).isEqualTo(2);
-    assertThat(RecordProtocol.of(new Submitted("a", USUAL, "hash", null, null, null, trial)))
+    assertThat(RecordProtocol.of(new Task("a", 1, WITH_DROPOUT, "d", 7, null, null, null)))
+        .isEqualTo(2);
+    assertThat(RecordProtocol.of(new Submitted("a", USUAL, "hash", null, null, null, trial, null)))
         .isEqualTo(2);
   }
 
@@ -48,21 +49,21 @@ class RecordProtocolTest {
     RunSpec numbers = USUAL.withPredict(LabelKind.NUMBER);
 
     assertThat(RecordProtocol.of(Submitted.of("a", numbers, "hash"))).isEqualTo(1);
-    assertThat(RecordProtocol.of(new Task("a", 1, numbers, "d", 7))).isEqualTo(3);
+    assertThat(RecordProtocol.of(new Task("a", 1, numbers, "d", 7, null, null, null))).isEqualTo(3);
   }
 
   @Test
   void olderWorkersDoNotTrainOnDerivedInputs() {
     RunSpec derived = USUAL.withNewerDataset(true).withName("a").withPredict(null);
 
-    assertThat(RecordProtocol.of(new Task("a", 1, derived, "d", 7))).isEqualTo(3);
+    assertThat(RecordProtocol.of(new Task("a", 1, derived, "d", 7, null, null, null))).isEqualTo(3);
   }
 
   @Test
   void olderNodesCanReadAllOtherRecords() {
     assertThat(RecordProtocol.of(Submitted.of("a", USUAL, "hash"))).isEqualTo(1);
-    assertThat(RecordProtocol.of(new Task("a", 1, USUAL, "d", 7))).isEqualTo(1);
-    assertThat(RecordProtocol.of(new CancelRequested("a"))).isEqualTo(1);
+    assertThat(RecordProtocol.of(new Task("a", 1, USUAL, "d", 7, null, null, null))).isEqualTo(1);
+    assertThat(RecordProtocol.of(new CancelRequested("a", null, null))).isEqualTo(1);
   }
 
   @Test
@@ -71,7 +72,7 @@ class RecordProtocolTest {
         USUAL.withPredict(LabelKind.TAGS).withName("a").withChoice(null).withNewerDataset(null);
 
     assertThat(Json.text(Submitted.of("a", tags, "hash"))).doesNotContain("TAGS");
-    assertThat(RecordProtocol.of(new Task("a", 1, tags, "d", 7))).isEqualTo(3);
+    assertThat(RecordProtocol.of(new Task("a", 1, tags, "d", 7, null, null, null))).isEqualTo(3);
   }
 
   @Test
@@ -85,7 +86,7 @@ class RecordProtocolTest {
                 submitted,
                 end,
                 new Imported("a", null, ended),
-                new Task("a", 1, submitted.spec(), "d", 7)))
+                new Task("a", 1, submitted.spec(), "d", 7, null, null, null)))
         .allMatch(value -> RecordProtocol.of(value) == 4);
   }
 

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -108,7 +109,8 @@ final class StalledReadersBenchmark {
 
   /** Trains a run and returns the seconds from its start to its end. */
   private double train() throws InterruptedException {
-    TaskRequest request = new TaskRequest(null, EPOCHS, null, null, null, 1, null, null, null);
+    TaskRequest request =
+        new TaskRequest(null, EPOCHS, null, null, null, 1, null, null, null, Map.of());
     String run = client.runs().submit(ModelType.MLP, request).runId();
     RunView ended;
     try (RunFollower follower = new RunFollower(client, run, event -> {}, CONTACT)) {

@@ -10,6 +10,7 @@ import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.testing.SampleRecords;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,11 @@ class ComputerViewsTest {
   void anIdleComputerHasTheReasonThatTheOwnerOfTheRunGives() {
     RunScenario scenario = new RunScenario();
     scenario.running("a", scenario.worker("desk"));
-    List<ComputerWork> work = List.of(new ComputerWork("pc1", 0, null, 1.6, "SLOW_LINK"));
+    List<ComputerWork> work = List.of(new ComputerWork("pc1", 0, null, 1.6, "SLOW_LINK", null));
     RunWorkers alone = new RunWorkers(1, 0, List.of(), null, work);
     RunProgress run =
-        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 1, 2, 3, 40, null, null, alone);
+        SampleRecords.runProgress(
+            "a", 1, RunProgress.Phase.TRAINING, 1, 2, 3, 40, null, null, alone);
     List<WorkerView> workers =
         List.of(worker("desk", run), worker("pc1", null), worker("pc2", null));
 
@@ -44,6 +46,6 @@ class ComputerViewsTest {
         null,
         run,
         null,
-        new Computer(name, 2, 1, null));
+        new Computer(name, 2, 1, null, null, null, null, null));
   }
 }

@@ -59,9 +59,9 @@ class LoadRecorderTest {
     assertThat(ofService("kafka-1").samples())
         .endsWith(new Sample(then, 0.1, 200L, 300L, null, 3.0, 5e3));
     assertThat(ofService("master-1").samples())
-        .endsWith(new Sample(then, 0.25, null, null, 2.0, 5.0));
+        .endsWith(new Sample(then, 0.25, null, null, 2.0, 5.0, null));
     assertThat(ofComputer("laptop", 1).samples())
-        .containsExactly(new Sample(then, 0.5, 4_000L, WELL.freeDiskBytes(), 0.0, 20.0));
+        .containsExactly(new Sample(then, 0.5, 4_000L, WELL.freeDiskBytes(), 0.0, 20.0, null));
     assertThat(ofComputer("host", 1).samples()).hasSize(2);
   }
 

@@ -32,7 +32,7 @@ final class Observations {
         START,
         null,
         null,
-        new Computer(computer, 4, 8_000, 20.0, 4, load, null));
+        new Computer(computer, 4, 8_000, 20.0, 4, load, null, null));
   }
 
   /** The named store does not answer. */
@@ -42,13 +42,13 @@ final class Observations {
         Stream.of("kafka", "redis")
             .map(
                 name ->
-                    new Health.Dependency(
+                    Health.Dependency.of(
                         name, name.equals(down) ? Health.State.DOWN : Health.State.UP, 3.0, null))
             .toList();
     Instant now = START.plusSeconds(second);
     return new Observation(
         now,
-        new Health(Health.State.UP, "master-1", "master", "1", 1, checks),
+        new Health(Health.State.UP, "master-1", "master", "1", 1, checks, null, null),
         List.of(workers),
         WELL,
         Optional.of(

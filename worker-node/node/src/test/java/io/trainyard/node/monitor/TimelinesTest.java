@@ -30,7 +30,8 @@ class TimelinesTest {
 
   private void beat(String run, long second, double computing) {
     Computer computer =
-        new Computer("laptop", 4, 8_000, null, 4, null, new Computer.Work(2, computing, 0.1, null));
+        new Computer(
+            "laptop", 4, 8_000, null, 4, null, new Computer.Work(2, computing, 0.1, null), null);
     timelines.add(
         new Heartbeat.OfWorker(
             new Owner("laptop-worker-1", 1),
@@ -46,7 +47,8 @@ class TimelinesTest {
             null,
             START,
             computer,
-            run),
+            run,
+            null),
         START.plusSeconds(second));
   }
 

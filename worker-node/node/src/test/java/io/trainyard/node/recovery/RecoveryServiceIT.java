@@ -82,7 +82,7 @@ class RecoveryServiceIT {
             new MnistFinder(Optional.empty(), folder, List.of(), new Downloader(Map.of())),
             SyntheticDigitDataset.likeMnist(),
             id -> List.of(),
-            new StagingConfig(folder, 0),
+            StagingConfig.of(folder, 0),
             view -> {},
             Clock.systemUTC());
     model =
@@ -106,7 +106,9 @@ class RecoveryServiceIT {
                 IdxFixture.images(folder.resolve(name + "-test"), 60, testSeed),
                 labels,
                 ""),
-            UploadOptions.NONE));
+            UploadOptions.NONE,
+            false,
+            null));
     return catalog.find(name).id();
   }
 

@@ -176,7 +176,8 @@ class ReportPageTest {
     samples[0] = -0.5f;
     ItemSample clip = ItemSample.clip("dog", PlainWav.of(samples));
     AssessedItem wrong =
-        new AssessedItem(new AssessedItem.Place("test", 3, clip), "dog", "cat", 0.9, List.of());
+        new AssessedItem(
+            new AssessedItem.Place("test", 3, clip), "dog", "cat", 0.9, List.of(), null);
     ReportContent full = plain.content(false);
     ItemPage twelve = ItemPage.of(Collections.nCopies(12, wrong));
     Assessment clips = full.assessment().withItems(twelve, ItemPage.of(List.of()), List.of());
@@ -198,7 +199,7 @@ class ReportPageTest {
   void withoutHeldOutItemsItSaysThatThereIsNoScore() throws Exception {
     RunView run = plain.content(false).run();
     Assessment none =
-        new Assessment(
+        Assessment.withoutVerdict(
             null,
             List.of(),
             List.of(),
@@ -333,11 +334,11 @@ class ReportPageTest {
   @Test
   void aReportOfTagsHasTheirThresholds() throws Exception {
     Estimate estimate = Estimate.ofAccuracy(0.6, 0.2, 100, 100).withTags(new TagRates(0.75, 0.5));
-    ClassFigures red = new ClassFigures("red", 60, 30, 40, 0.75, 0.5, 0.31, 0.8);
+    ClassFigures red = new ClassFigures("red", 60, 30, 40, 0.75, 0.5, 0.31, 0.8, null);
     AssessedItem missed =
-        new AssessedItem(new AssessedItem.Place("test", 0, null), "red", "", null, List.of());
+        new AssessedItem(new AssessedItem.Place("test", 0, null), "red", "", null, List.of(), null);
     Assessment ofTags =
-        new Assessment(
+        Assessment.withoutVerdict(
             estimate,
             List.of(),
             List.of(red),

@@ -73,15 +73,16 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
     run.putArray("steering").add(Json.tree(Json.bytes(steering)));
     RecordingSample recording =
         new RecordingSample(List.of(text.get()), 2, List.of(List.of(0f, 1f)));
-    ItemSample sample = new ItemSample(text.get(), null, null, null, null, null, null, recording);
+    ItemSample sample =
+        new ItemSample(text.get(), null, null, null, null, null, null, recording, null, null);
     List<AssessedItem> items =
-        List.of(new AssessedItem(new Place("test", 3, sample), "1", "2", null, List.of()));
+        List.of(new AssessedItem(new Place("test", 3, sample), "1", "2", null, List.of(), null));
     Remedy inspect = new Remedy(Remedy.INSPECT, Map.of());
     Assessment assessment =
-        new Assessment(
+        Assessment.withoutVerdict(
             Estimate.ofAccuracy(0.5, 0.5, 100, 100),
             List.of(new Finding(FindingCode.WEAKER_MODEL.name(), List.of(), text.get(), inspect)),
-            List.of(new ClassFigures(text.get(), 0, 0, 0, null, null)),
+            List.of(new ClassFigures(text.get(), 0, 0, 0, null, null, null, null, null)),
             null,
             List.of(),
             Collections.nCopies(16, new ColumnImportance(text.get(), number.get(), number.get())),
@@ -113,10 +114,12 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
             .map(outcome -> new ObjectBox(text.get(), 0.9, 0.1, 0.2, 0.3, 0.4, outcome))
             .toList();
     Assessment assessment =
-        new Assessment(
+        Assessment.withoutVerdict(
             estimate,
             List.of(),
-            List.of(new ClassFigures(text.get(), 200, 174, 186, 0.935, 0.87).withAp50(0.8)),
+            List.of(
+                new ClassFigures(text.get(), 200, 174, 186, 0.935, 0.87, null, null, null)
+                    .withAp50(0.8)),
             null,
             List.of(),
             List.of(),
@@ -147,7 +150,7 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
                 List.of(new ForecastChart.Part(2, steps)));
     Estimate estimate =
         Objects.requireNonNull(numbers.assessment().estimate())
-            .withSpan(new ForecastSpan(2, "day", "week", 1));
+            .withSpan(new ForecastSpan(2, "day", "week", 1, null));
     Assessment assessment =
         new Assessment(
             estimate,
@@ -162,7 +165,9 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
             null,
             List.of(),
             List.of(),
-            List.of(chart.get(), chart.get()));
+            List.of(chart.get(), chart.get()),
+            List.of(),
+            null);
     ObjectNode run = (ObjectNode) Json.tree(Json.bytes(numbers.run()));
     run.withObjectProperty("result").putPOJO("estimate", estimate);
     return new ReportContent(
@@ -176,7 +181,7 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
 
   private Assessment assessment(@Nullable Estimate estimate, boolean ofNumbers) {
     AssessedItem both = item(1, "AAAA");
-    return new Assessment(
+    return Assessment.withoutVerdict(
         estimate,
         List.of(
             new Finding(
@@ -187,8 +192,8 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
         ofNumbers
             ? List.of()
             : List.of(
-                new ClassFigures(text.get(), 10, 8, 8, 1.0, 0.8),
-                new ClassFigures(text.get(), 90, 90, 92, 0.978, 1.0)),
+                new ClassFigures(text.get(), 10, 8, 8, 1.0, 0.8, null, null, null),
+                new ClassFigures(text.get(), 90, 90, 92, 0.978, 1.0, null, null, null)),
         ofNumbers ? null : curve(),
         ofNumbers
             ? Stream.generate(() -> new NumberErrors.Point(number.get(), number.get()))
@@ -215,10 +220,19 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
   private AssessedItem item(long line, String png) {
     ItemSample sample =
         new ItemSample(
-            text.get(), png, null, null, text.get(), line, Map.of(text.get(), text.get()));
+            text.get(),
+            png,
+            null,
+            null,
+            text.get(),
+            line,
+            Map.of(text.get(), text.get()),
+            null,
+            null,
+            null);
     Place place = new Place("test", line, sample);
     return new AssessedItem(
-        place, text.get(), text.get(), 0.9, List.of(place, new Place(text.get(), 0, null)));
+        place, text.get(), text.get(), 0.9, List.of(place, new Place(text.get(), 0, null)), null);
   }
 
   private Metric.Epoch epoch(int epoch) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class CheckpointRulesTest {
-  private static final RunError DISK = new RunError("IO", "the disk broke");
+  private static final RunError DISK = RunError.of("IO", "the disk broke");
 
   private final RunScenario scenario = new RunScenario();
   private final Owner one = scenario.worker("worker-1");
@@ -119,7 +119,7 @@ class CheckpointRulesTest {
       scenario.then(new AttemptLost("a", attempt, one, why));
       startedAgain(++attempt, 0);
     }
-    RunError outage = new RunError(EndReasons.OUTAGE, "Cassandra is away");
+    RunError outage = RunError.of(EndReasons.OUTAGE, "Cassandra is away");
     scenario.then(new AttemptFailed("a", attempt, one, outage, 0));
     startedAgain(++attempt, 0);
     assertThat(scenario.run("a").failedAttempts()).isZero();
@@ -159,7 +159,7 @@ class CheckpointRulesTest {
     scenario.then(new CheckpointSaved("b", 1, one, checkpoint(10, null)));
     scenario.then(new CheckpointSaved("b", 1, one, checkpoint(20, null)));
     scenario
-        .then(new CancelRequested("b"))
+        .then(new CancelRequested("b", null, null))
         .then(new HandedOver("b", 1, one, EndReasons.CANCEL, 22));
     assertThat(scenario.run("b").checkpoints().kept())
         .extracting(Checkpoint::iteration)
@@ -189,7 +189,8 @@ class CheckpointRulesTest {
   void derivedRunStartsFromItsGivenCheckpointUntilItSavesOne() {
     Lineage parent = new Lineage("p", Lineage.Kind.CONTINUE);
     scenario.then(
-        new Submitted("a", RunScenario.spec(), "hash", parent, checkpoint(50, null), null));
+        new Submitted(
+            "a", RunScenario.spec(), "hash", parent, checkpoint(50, null), null, null, null));
     assertThat(scenario.run("a").resumeCheckpoint()).get().returns(50L, Checkpoint::iteration);
 
     startedAgain(1, 50);
@@ -209,7 +210,7 @@ class CheckpointRulesTest {
   }
 
   private static Checkpoint checkpoint(long iteration, @Nullable Double accuracy) {
-    return new Checkpoint("c" + iteration, 100, 1, iteration, accuracy);
+    return new Checkpoint("c" + iteration, 100, 1, iteration, accuracy, null, null);
   }
 
   private void lostAndStartedAgain(int next, long resumedFrom) {

@@ -39,7 +39,7 @@ class FailureReasonTest {
 
   @Test
   void hasNoCodeForOtherSentences() {
-    assertThat(FailureReason.coded(new RunError(EndReasons.DIVERGED, "It did."))).isNull();
-    assertThat(FailureReason.coded(new RunError(EndReasons.CORRUPT_DATASET, "It is."))).isNull();
+    assertThat(FailureReason.coded(RunError.of(EndReasons.DIVERGED, "It did."))).isNull();
+    assertThat(FailureReason.coded(RunError.of(EndReasons.CORRUPT_DATASET, "It is."))).isNull();
   }
 }

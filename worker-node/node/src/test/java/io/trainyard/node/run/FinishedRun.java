@@ -42,7 +42,8 @@ public record FinishedRun(
       events.add(new CheckpointSaved(id, 1, owner, checkpoint));
       Double accuracy = checkpoint.validationAccuracy();
       if (submitted.trial() != null && accuracy != null) {
-        events.add(new TrialReported(id, 1, owner, checkpoint.epoch(), accuracy, 1 - accuracy));
+        events.add(
+            new TrialReported(id, 1, owner, checkpoint.epoch(), accuracy, 1 - accuracy, null));
       }
     }
     events.add(end);

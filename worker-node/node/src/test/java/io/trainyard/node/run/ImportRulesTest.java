@@ -67,7 +67,7 @@ class ImportRulesTest {
     assertThat(here.decision()).isEqualTo(new EventDecision.Ignored("the run id is taken"));
     assertThat(here.run("a").phase()).isInstanceOf(RunPhase.Queued.class);
 
-    here.then(new CancelRequested("a")).then(new Removed("a"));
+    here.then(new CancelRequested("a", null, null)).then(new Removed("a"));
     here.then(new Imported("a", null, succeeded()));
     assertThat(here.decision()).isEqualTo(new EventDecision.Ignored("the run id is taken"));
 
@@ -106,7 +106,9 @@ class ImportRulesTest {
 
     here.then(
         new Imported(
-            "a", null, new EndedRun(whole.view(), whole.origin(), "hash", whole.labels(), null)));
+            "a",
+            null,
+            new EndedRun(whole.view(), whole.origin(), "hash", whole.labels(), null, null)));
 
     assertThat(here.run("a").hasModel()).isFalse();
     assertThat(here.registry().labels()).isEmpty();

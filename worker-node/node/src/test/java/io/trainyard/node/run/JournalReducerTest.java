@@ -21,7 +21,7 @@ import io.trainyard.contract.run.RunState;
 import org.junit.jupiter.api.Test;
 
 class JournalReducerTest {
-  private static final RunError DISK = new RunError("IO", "the disk broke");
+  private static final RunError DISK = RunError.of("IO", "the disk broke");
 
   private final RunScenario scenario = new RunScenario();
 
@@ -166,8 +166,8 @@ class JournalReducerTest {
   @Test
   void cancelTakesEffectAtOnceWithoutAnOwner() {
     Owner one = scenario.worker("worker-1");
-    scenario.submitted("a").then(new CancelRequested("a"));
-    scenario.submitted("b").opened("b", 1).then(new CancelRequested("b"));
+    scenario.submitted("a").then(new CancelRequested("a", null, null));
+    scenario.submitted("b").opened("b", 1).then(new CancelRequested("b", null, null));
     scenario.then(new Claimed("b", 1, one));
 
     assertThat(scenario.decision().counted()).isFalse();
@@ -179,7 +179,7 @@ class JournalReducerTest {
   @Test
   void cancelOfAnOwnedRunWaitsForItsOwner() {
     Owner one = scenario.worker("worker-1");
-    scenario.running("a", one).then(new CancelRequested("a"));
+    scenario.running("a", one).then(new CancelRequested("a", null, null));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.RUNNING);
 
     scenario.then(new HandedOver("a", 1, one, EndReasons.CANCEL, 5));
@@ -192,7 +192,7 @@ class JournalReducerTest {
     Owner one = scenario.worker("worker-1");
     scenario
         .running("a", one)
-        .then(new CancelRequested("a"))
+        .then(new CancelRequested("a", null, null))
         .then(new Succeeded("a", 1, one, RunScenario.result()));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.SUCCEEDED);
@@ -203,7 +203,7 @@ class JournalReducerTest {
     Owner one = scenario.worker("worker-1");
     scenario
         .running("a", one)
-        .then(new CancelRequested("a"))
+        .then(new CancelRequested("a", null, null))
         .then(new AttemptLost("a", 1, one, EndReasons.PROCESS_ENDED));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.CANCELLED);
@@ -217,7 +217,7 @@ class JournalReducerTest {
     scenario.then(new Failed("a", 1, one, DISK, 1));
     assertThat(scenario.decision().counted()).isFalse();
 
-    scenario.then(new CancelRequested("a"));
+    scenario.then(new CancelRequested("a", null, null));
     assertThat(scenario.decision())
         .isEqualTo(new EventDecision.Rejected(RunState.SUCCEEDED, "the run has ended"));
   }
@@ -227,7 +227,7 @@ class JournalReducerTest {
     scenario.submitted("a").then(new Removed("a"));
     assertThat(scenario.decision()).isInstanceOf(EventDecision.Rejected.class);
 
-    scenario.then(new CancelRequested("a")).then(new Removed("a"));
+    scenario.then(new CancelRequested("a", null, null)).then(new Removed("a"));
     assertThat(scenario.registry().find("a")).isEmpty();
 
     scenario.submitted("a");
@@ -248,7 +248,7 @@ class JournalReducerTest {
 
   @Test
   void eventOfAnUnknownRunChangesNothing() {
-    scenario.then(new CancelRequested("nobody"));
+    scenario.then(new CancelRequested("nobody", null, null));
 
     assertThat(scenario.decision()).isEqualTo(new EventDecision.UnknownRun());
     assertThat(scenario.registry().runs()).isEmpty();

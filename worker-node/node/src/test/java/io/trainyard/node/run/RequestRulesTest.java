@@ -26,14 +26,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RequestRulesTest {
-  private static final RunError DISK = new RunError("IO", "the disk broke");
+  private static final RunError DISK = RunError.of("IO", "the disk broke");
 
   private final RunScenario scenario = new RunScenario();
   private final Owner one = scenario.worker("worker-1");
 
   @Test
   void pausingAQueuedRunTakesEffectAtOnce() {
-    scenario.submitted("a").then(new PauseRequested("a"));
+    scenario.submitted("a").then(new PauseRequested("a", null));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.PAUSED);
     assertThat(scenario.registry().queuedIds()).isEmpty();
@@ -41,7 +41,7 @@ class RequestRulesTest {
 
   @Test
   void pausingAnOpenRunClosesTheAttemptSoThatNoClaimCounts() {
-    scenario.submitted("a").opened("a", 1).then(new PauseRequested("a"));
+    scenario.submitted("a").opened("a", 1).then(new PauseRequested("a", null));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.PAUSED);
     assertThat(scenario.registry().dispatched()).isEmpty();
 
@@ -53,7 +53,7 @@ class RequestRulesTest {
 
   @Test
   void pausingAnOwnedRunFreesTheSlotWhenItsOwnerHandsItOver() {
-    scenario.running("a", one).then(new PauseRequested("a"));
+    scenario.running("a", one).then(new PauseRequested("a", null));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.PAUSING);
     assertThat(scenario.registry().dispatched()).containsExactly("a");
 
@@ -70,7 +70,7 @@ class RequestRulesTest {
         .submitted("a")
         .opened("a", 1)
         .then(new Claimed("a", 1, one))
-        .then(new PauseRequested("a"))
+        .then(new PauseRequested("a", null))
         .then(new Started("a", 1, one, 0, RunScenario.START, RunScenario.START));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.PAUSING);
 
@@ -80,25 +80,28 @@ class RequestRulesTest {
 
   @Test
   void pausedRunIsNotOpenedUntilItIsResumed() {
-    scenario.submitted("a").then(new PauseRequested("a")).opened("a", 1);
+    scenario.submitted("a").then(new PauseRequested("a", null)).opened("a", 1);
     assertThat(scenario.decision().counted()).isFalse();
 
-    scenario.then(new ResumeRequested("a")).opened("a", 1);
+    scenario.then(new ResumeRequested("a", null)).opened("a", 1);
     assertThat(scenario.decision().counted()).isTrue();
   }
 
   @Test
   void resumedRunReturnsToItsOldPositionInTheQueue() {
-    scenario.submitted("a").submitted("b").then(new PauseRequested("a"));
+    scenario.submitted("a").submitted("b").then(new PauseRequested("a", null));
 
-    scenario.then(new ResumeRequested("a"));
+    scenario.then(new ResumeRequested("a", null));
 
     assertThat(scenario.registry().queuedIds()).containsExactly("a", "b");
   }
 
   @Test
   void resumeWhilePausingLetsTheOwnerContinue() {
-    scenario.running("a", one).then(new PauseRequested("a")).then(new ResumeRequested("a"));
+    scenario
+        .running("a", one)
+        .then(new PauseRequested("a", null))
+        .then(new ResumeRequested("a", null));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.RUNNING);
     assertThat(scenario.run("a").reason()).isEqualTo("runs on worker-1");
@@ -106,7 +109,10 @@ class RequestRulesTest {
 
   @Test
   void runHandedOverBeforeItsOwnerReadTheResumeIsQueuedAgain() {
-    scenario.running("a", one).then(new PauseRequested("a")).then(new ResumeRequested("a"));
+    scenario
+        .running("a", one)
+        .then(new PauseRequested("a", null))
+        .then(new ResumeRequested("a", null));
 
     scenario.then(new HandedOver("a", 1, one, EndReasons.PAUSE, 7));
 
@@ -121,10 +127,10 @@ class RequestRulesTest {
         .opened("a", 1)
         .then(new Claimed("a", 1, one))
         .then(new AttemptFailed("a", 1, one, DISK, 0))
-        .then(new PauseRequested("a"));
+        .then(new PauseRequested("a", null));
     assertThat(scenario.run("a").failedAttempts()).isEqualTo(1);
 
-    scenario.then(new ResumeRequested("a"));
+    scenario.then(new ResumeRequested("a", null));
 
     assertThat(scenario.run("a").failedAttempts()).isZero();
   }
@@ -134,34 +140,40 @@ class RequestRulesTest {
     scenario.submitted("a").submitted("b").opened("b", 1).running("c", one);
 
     for (String id : List.of("a", "b", "c")) {
-      assertRejected(new ResumeRequested(id));
+      assertRejected(new ResumeRequested(id, null));
     }
   }
 
   @Test
   void pausingAPausedRunIsRejectedAndPausingAgainChangesNothing() {
-    scenario.submitted("a").then(new PauseRequested("a"));
-    assertRejected(new PauseRequested("a"));
+    scenario.submitted("a").then(new PauseRequested("a", null));
+    assertRejected(new PauseRequested("a", null));
 
-    scenario.running("b", one).then(new PauseRequested("b"));
+    scenario.running("b", one).then(new PauseRequested("b", null));
     Run before = scenario.run("b");
-    scenario.then(new PauseRequested("b"));
+    scenario.then(new PauseRequested("b", null));
     assertThat(scenario.run("b")).isEqualTo(before);
   }
 
   @Test
   void cancellingAPausedRunEndsIt() {
-    scenario.submitted("a").then(new PauseRequested("a")).then(new CancelRequested("a"));
+    scenario
+        .submitted("a")
+        .then(new PauseRequested("a", null))
+        .then(new CancelRequested("a", null, null));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.CANCELLED);
   }
 
   @Test
   void cancelReplacesAPauseAndCannotBeUndone() {
-    scenario.running("a", one).then(new PauseRequested("a")).then(new CancelRequested("a"));
+    scenario
+        .running("a", one)
+        .then(new PauseRequested("a", null))
+        .then(new CancelRequested("a", null, null));
 
-    assertRejected(new PauseRequested("a"));
-    assertRejected(new ResumeRequested("a"));
+    assertRejected(new PauseRequested("a", null));
+    assertRejected(new ResumeRequested("a", null));
     scenario.then(new HandedOver("a", 1, one, EndReasons.PAUSE, 3));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.CANCELLED);
@@ -173,7 +185,7 @@ class RequestRulesTest {
         .submitted("a")
         .opened("a", 1)
         .then(new Claimed("a", 1, one))
-        .then(new CancelRequested("a"))
+        .then(new CancelRequested("a", null, null))
         .then(new Started("a", 1, one, 0, RunScenario.START, RunScenario.START));
 
     assertThat(scenario.run("a").reason()).isEqualTo("is being cancelled");
@@ -189,7 +201,7 @@ class RequestRulesTest {
       claimed(id, RetryRules.MAX_FAILED_ATTEMPTS);
     }
 
-    scenario.then(new PauseRequested("a")).then(new CancelRequested("b"));
+    scenario.then(new PauseRequested("a", null)).then(new CancelRequested("b", null, null));
     for (String id : List.of("a", "b")) {
       scenario.then(
           new AttemptLost(id, RetryRules.MAX_FAILED_ATTEMPTS, one, EndReasons.NO_HEARTBEATS));
@@ -201,11 +213,11 @@ class RequestRulesTest {
 
   @Test
   void cancelAndPauseTakeEffectWhenTheyTimeOut() {
-    scenario.running("a", one).then(new PauseRequested("a"));
+    scenario.running("a", one).then(new PauseRequested("a", null));
     scenario.then(new AttemptLost("a", 1, one, EndReasons.PAUSE_TIMEOUT));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.PAUSED);
 
-    scenario.running("b", one).then(new CancelRequested("b"));
+    scenario.running("b", one).then(new CancelRequested("b", null, null));
     scenario.then(new AttemptLost("b", 1, one, EndReasons.CANCEL_TIMEOUT));
     assertThat(scenario.run("b").state()).isEqualTo(RunState.CANCELLED);
   }
@@ -214,7 +226,7 @@ class RequestRulesTest {
   void successWinsOverAPendingPause() {
     scenario
         .running("a", one)
-        .then(new PauseRequested("a"))
+        .then(new PauseRequested("a", null))
         .then(new Succeeded("a", 1, one, RunScenario.result()));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.SUCCEEDED);
@@ -226,14 +238,14 @@ class RequestRulesTest {
 
     for (RunEvent event :
         List.<RunEvent>of(
-            new PauseRequested("a"),
-            new ResumeRequested("a"),
+            new PauseRequested("a", null),
+            new ResumeRequested("a", null),
             new SteerRequested("a", SteerKey.LEARNING_RATE, 0.1),
             new PriorityChanged("a", 3))) {
       assertRejected(event);
     }
-    scenario.then(new Annotated("a", "best", List.of("keep"), null, true));
-    scenario.then(new Annotated("a", null, null, "of all", null));
+    scenario.then(new Annotated("a", "best", List.of("keep"), null, true, null, null));
+    scenario.then(new Annotated("a", null, null, "of all", null, null, null));
 
     assertThat(scenario.run("a").annotations())
         .isEqualTo(new RunAnnotations("best", List.of("keep"), "of all", true, null, null));
@@ -245,7 +257,7 @@ class RequestRulesTest {
     scenario
         .submitted("a")
         .submitted("b")
-        .then(new Submitted("c", RunScenario.spec(), "hash", null, null, 5))
+        .then(new Submitted("c", RunScenario.spec(), "hash", null, null, 5, null, null))
         .submitted("d");
     assertThat(scenario.registry().queuedIds()).containsExactly("c", "a", "b", "d");
 
@@ -265,7 +277,7 @@ class RequestRulesTest {
 
   @Test
   void aStopResumesAPausedRunSoThatAWorkerMakesItsModel() {
-    scenario.running("a", one).then(new PauseRequested("a"));
+    scenario.running("a", one).then(new PauseRequested("a", null));
     scenario.then(new HandedOver("a", 1, one, EndReasons.PAUSE, 7));
 
     scenario.then(new SteerRequested("a", SteerKey.STOP, 7));
@@ -276,7 +288,7 @@ class RequestRulesTest {
 
   @Test
   void aStopIsRefusedForAScriptAndAfterACancel() {
-    scenario.tracked("script").running("a", one).then(new CancelRequested("a"));
+    scenario.tracked("script").running("a", one).then(new CancelRequested("a", null, null));
 
     for (String run : List.of("script", "a")) {
       scenario.then(new SteerRequested(run, SteerKey.STOP, 7));

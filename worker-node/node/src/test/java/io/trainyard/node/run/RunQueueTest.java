@@ -85,7 +85,7 @@ class RunQueueTest {
   private void submit(@Nullable String person, String id, int priority) {
     journal.then(
         new JournalEvent.Submitted(
-            id, RunScenario.spec().by(person), "hash", null, null, priority));
+            id, RunScenario.spec().by(person), "hash", null, null, priority, null, null));
   }
 
   private String start() {

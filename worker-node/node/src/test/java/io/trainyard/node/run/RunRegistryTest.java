@@ -14,15 +14,15 @@ class RunRegistryTest {
 
   @Test
   void noEventIsNeededAfterAllRunsHaveEnded() {
-    scenario.submitted("a").then(new CancelRequested("a"));
+    scenario.submitted("a").then(new CancelRequested("a", null, null));
 
     assertThat(scenario.registry().firstNeededOffset()).isEqualTo(2);
   }
 
   @Test
   void eventsAreNeededFromTheOldestRunThatHasNotEnded() {
-    scenario.submitted("over").then(new CancelRequested("over"));
-    scenario.submitted("paused").then(new PauseRequested("paused")).submitted("queued");
+    scenario.submitted("over").then(new CancelRequested("over", null, null));
+    scenario.submitted("paused").then(new PauseRequested("paused", null)).submitted("queued");
 
     assertThat(scenario.registry().firstNeededOffset()).isEqualTo(2);
   }
@@ -31,8 +31,8 @@ class RunRegistryTest {
   void eventsAreNeededFromTheOldestSearchThatHasNotEnded() {
     scenario
         .submitted("over")
-        .then(new CancelRequested("over"))
-        .then(new SearchSubmitted("s", SearchScenario.spec(SearchMethod.RANDOM, 5), "hash"))
+        .then(new CancelRequested("over", null, null))
+        .then(new SearchSubmitted("s", SearchScenario.spec(SearchMethod.RANDOM, 5), "hash", null))
         .submitted("queued");
 
     assertThat(scenario.registry().firstNeededOffset()).isEqualTo(2);

@@ -25,6 +25,7 @@ import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.node.testing.SampleRecords;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +120,8 @@ public final class RunScenario {
         new Origin("elsewhere", runId, NOON),
         run.submission().requestHash(),
         registry.labelsOf(runId),
-        blobId);
+        blobId,
+        null);
   }
 
   /** An export of a run that failed in another cluster and left a checkpoint. */
@@ -128,13 +130,14 @@ public final class RunScenario {
     Owner owner = there.worker("worker-7");
     there
         .running(runId, owner)
-        .then(new CheckpointSaved(runId, 1, owner, new Checkpoint("c", 100, 1, 50, 0.9)))
-        .then(new Failed(runId, 1, owner, new RunError("DIVERGED", "the loss is NaN"), 60));
+        .then(
+            new CheckpointSaved(runId, 1, owner, new Checkpoint("c", 100, 1, 50, 0.9, null, null)))
+        .then(new Failed(runId, 1, owner, RunError.of("DIVERGED", "the loss is NaN"), 60));
     return there.ended(runId, "c");
   }
 
   public static RunSpec spec() {
-    return new RunSpec(
+    return RunSpec.of(
         ModelType.MLP, "mnist", Hyperparameters.defaultsOf(ModelType.MLP), null, List.of());
   }
 
@@ -154,11 +157,17 @@ public final class RunScenario {
         1000,
         new PhaseTimes(0, 1, 0, 0, 0),
         null,
-        1);
+        1,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of());
   }
 
   public static RunResult result() {
-    return new RunResult(
+    return SampleRecords.runResult(
         "m", 1, 1, 1, 10, 0.1, 0.9, 0.9, 0.2, List.of(), 1000, new PhaseTimes(0, 1, 0, 0, 0));
   }
 }

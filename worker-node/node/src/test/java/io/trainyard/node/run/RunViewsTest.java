@@ -22,6 +22,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.node.testing.SampleRecords;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,8 @@ class RunViewsTest {
 
   @Test
   void saysHowManyWorkersTrainARun() {
-    assertThat(view(Phase.TRAINING, new RunWorkers(3, 0.1, List.of())).workers()).isEqualTo(3);
+    assertThat(view(Phase.TRAINING, RunWorkers.unlimited(3, 0.1, List.of())).workers())
+        .isEqualTo(3);
     assertThat(view(Phase.TRAINING, null).workers()).isEqualTo(1);
     assertThat(view(Phase.LOADING, null).workers()).isNull();
   }
@@ -54,7 +56,8 @@ class RunViewsTest {
         .then(new Claimed("a", 1, owner))
         .then(new Started("a", 1, owner, 0, RunScenario.START, RunScenario.START));
     RunProgress progress =
-        new RunProgress("a", 1, Phase.TRAINING, 1, 2, 10, 20, null, null, null, streamed);
+        new RunProgress(
+            "a", 1, Phase.TRAINING, 1, 2, 10, 20, null, null, null, streamed, null, null, null);
     assertThat(RunViews.of(scenario.run("a"), progress, null).workerLimit()).isEqualTo(streamed);
 
     scenario.then(new Succeeded("a", 1, owner, RunScenario.result()));
@@ -65,7 +68,7 @@ class RunViewsTest {
   void aListHasTheEstimateOfAnOlderRunButNeitherItsMatrixNorFindings() {
     Owner owner = scenario.worker("worker-1");
     RunResult older =
-        new RunResult(
+        SampleRecords.runResult(
             "model",
             1,
             1,
@@ -97,7 +100,7 @@ class RunViewsTest {
   }
 
   private static RunSpec forWorkers(int workers) {
-    return new RunSpec(
+    return RunSpec.of(
         ModelType.MLP,
         "mnist",
         Hyperparameters.defaultsOf(ModelType.MLP),
@@ -109,7 +112,8 @@ class RunViewsTest {
   private RunView view(Phase phase, @Nullable RunWorkers workers) {
     Owner owner = scenario.worker("worker-1");
     Run run = scenario.running("a" + owner.incarnation(), owner).run("a" + owner.incarnation());
-    RunProgress progress = new RunProgress(run.id(), 1, phase, 1, 2, 10, 20, null, null, workers);
+    RunProgress progress =
+        SampleRecords.runProgress(run.id(), 1, phase, 1, 2, 10, 20, null, null, workers);
     return RunViews.of(run, progress, null);
   }
 }

@@ -46,7 +46,7 @@ class ScriptRulesTest {
 
   @Test
   void aCancelEndsItAtOnce() {
-    scenario.then(new CancelRequested("a"));
+    scenario.then(new CancelRequested("a", null, null));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.CANCELLED);
     assertThat(scenario.run("a").counting().metric(1, 1_000)).isTrue();
@@ -60,14 +60,13 @@ class ScriptRulesTest {
           .script(run, "alice", 0)
           .opened(run, 1)
           .claimed(run, owner)
-          .then(new PauseRequested(run));
+          .then(new PauseRequested(run, null));
     }
 
     scenario
-        .then(
-            new AttemptFailed("silent", 1, owner, new RunError(EndReasons.INTERNAL, "stopped"), 0))
+        .then(new AttemptFailed("silent", 1, owner, RunError.of(EndReasons.INTERNAL, "stopped"), 0))
         .then(new HandedOver("shutDown", 1, owner, EndReasons.SHUTDOWN, 0))
-        .then(new CancelRequested("cancelled"))
+        .then(new CancelRequested("cancelled", null, null))
         .then(new HandedOver("cancelled", 1, owner, EndReasons.CANCEL, 0));
 
     assertThat(scenario.run("silent").state()).isEqualTo(RunState.FAILED);
@@ -78,7 +77,7 @@ class ScriptRulesTest {
 
   @Test
   void itCanBeNeitherPausedNorSteered() {
-    assertThat(scenario.then(new PauseRequested("a")).decision())
+    assertThat(scenario.then(new PauseRequested("a", null)).decision())
         .isInstanceOf(EventDecision.Rejected.class);
     assertThat(scenario.then(new SteerRequested("a", SteerKey.EPOCHS, 5)).decision())
         .isInstanceOf(EventDecision.Rejected.class);
@@ -135,7 +134,7 @@ class ScriptRulesTest {
   void anImportedScriptLosesItsJob() {
     scenario
         .then(RunScenario.script("q", new ScriptJob(FIRST, SECOND, 1, null, null, null)))
-        .then(new CancelRequested("q"));
+        .then(new CancelRequested("q", null, null));
     assertThat(RunBlobIds.of(scenario.registry())).containsOnly(FIRST, SECOND);
 
     RunScenario here = new RunScenario().then(new Imported("q", null, scenario.ended("q", null)));

@@ -52,9 +52,11 @@ class SearchRulesTest {
         new SearchSubmitted(
             "other",
             new SearchSpec(SearchMethod.RANDOM, spec.space(), 1, null, spec.run(), "id", 0),
-            "hash"));
+            "hash",
+            null));
     journal.then(
-        new Submitted("a", RunScenario.spec(), "hash", null, null, null, new Trial("other", 1)));
+        new Submitted(
+            "a", RunScenario.spec(), "hash", null, null, null, new Trial("other", 1), null));
 
     assertThat(journal.run("a").datasetId()).isEqualTo("id");
   }
@@ -74,7 +76,7 @@ class SearchRulesTest {
     journal.running("a", scenario.owner);
     journal.then(
         new io.trainyard.contract.journal.JournalEvent.TrialReported(
-            "a", 1, scenario.owner, 1, 0.5, 1));
+            "a", 1, scenario.owner, 1, 0.5, 1, null));
 
     assertThat(journal.decision()).isEqualTo(new EventDecision.Ignored("the run is not a trial"));
   }
@@ -82,7 +84,7 @@ class SearchRulesTest {
   @Test
   void theReasonWhyASearchStopsATrialStaysAtTheEnd() {
     scenario.runningTrial();
-    journal.then(new CancelRequested("t1", "was stopped by its search"));
+    journal.then(new CancelRequested("t1", "was stopped by its search", null));
     assertThat(journal.run("t1").reason()).isEqualTo("is being cancelled");
     journal.then(new HandedOver("t1", 1, scenario.owner, EndReasons.CANCEL, 10));
 
@@ -93,13 +95,13 @@ class SearchRulesTest {
   @Test
   void aSearchResumesOnlyTrialsThatItHasPaused() {
     scenario.runningTrial();
-    journal.then(new PauseRequested("t1"));
+    journal.then(new PauseRequested("t1", null));
     journal.then(new PauseRequested("t1", "is paused with its search"));
     journal.then(new HandedOver("t1", 1, scenario.owner, EndReasons.PAUSE, 10));
     journal.then(new ResumeRequested("t1", "a worker is free"));
     assertThat(journal.run("t1").state()).as("paused by a user").isEqualTo(RunState.PAUSED);
 
-    journal.then(new ResumeRequested("t1")).then(new PauseRequested("t1", "makes room"));
+    journal.then(new ResumeRequested("t1", null)).then(new PauseRequested("t1", "makes room"));
     assertThat(journal.run("t1").reason()).isEqualTo("makes room");
     journal.then(new ResumeRequested("t1", "a worker is free"));
 
@@ -122,7 +124,7 @@ class SearchRulesTest {
 
   @Test
   void aSearchEndsOnceAllTrialsHaveEndedAndItsBestModelGetsTheLabel() {
-    SearchEnded end = new SearchEnded(SEARCH, "t2", "best-digits");
+    SearchEnded end = new SearchEnded(SEARCH, "t2", "best-digits", null);
     scenario.runningTrial().succeeded(1, 0.8).runningTrial();
     journal.then(end);
     assertThat(journal.decision().counted()).isFalse();
@@ -145,19 +147,21 @@ class SearchRulesTest {
     assertThat(journal.decision())
         .isEqualTo(new EventDecision.Ignored("only a search that has ended can be removed"));
 
-    journal.then(new SearchEnded(SEARCH, "t2", "best")).then(new Removed("t1")).then(removed);
+    journal.then(new SearchEnded(SEARCH, "t2", "best", null)).then(new Removed("t1")).then(removed);
 
     assertThat(journal.decision().counted()).isTrue();
     assertThat(journal.registry().searches().newestFirst()).isEmpty();
     assertThat(journal.run("t2").submission().trial()).isNull();
     assertThat(journal.registry().labelsOf("t2")).containsExactly("best");
-    journal.then(new SearchSubmitted(SEARCH, SearchScenario.spec(SearchMethod.RANDOM, 5), "hash"));
+    journal.then(
+        new SearchSubmitted(SEARCH, SearchScenario.spec(SearchMethod.RANDOM, 5), "hash", null));
     assertThat(journal.decision()).isEqualTo(new EventDecision.Ignored("the search id is taken"));
   }
 
   @Test
   void theSameSearchIdCountsOnce() {
-    journal.then(new SearchSubmitted(SEARCH, SearchScenario.spec(SearchMethod.RANDOM, 5), "other"));
+    journal.then(
+        new SearchSubmitted(SEARCH, SearchScenario.spec(SearchMethod.RANDOM, 5), "other", null));
 
     assertThat(journal.decision().counted()).isFalse();
     assertThat(scenario.search().spec().runs()).isEqualTo(2);
@@ -170,6 +174,6 @@ class SearchRulesTest {
   private void submit(String runId, int number) {
     journal.then(
         new Submitted(
-            runId, RunScenario.spec(), "hash", null, null, null, new Trial(SEARCH, number)));
+            runId, RunScenario.spec(), "hash", null, null, null, new Trial(SEARCH, number), null));
   }
 }

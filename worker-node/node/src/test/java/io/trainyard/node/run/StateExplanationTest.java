@@ -69,7 +69,7 @@ class StateExplanationTest {
   @ParameterizedTest
   @MethodSource("releasedCancellations")
   void readsAReleasedCancellation(@Nullable String sentence, CodedReason code) throws IOException {
-    cancel(new CancelRequested("a", sentence));
+    cancel(new CancelRequested("a", sentence, null));
 
     assertThat(codeIn(journal)).isEqualTo(code);
     assertThat(codeAfterImport(storedWithoutCodes(export()))).isEqualTo(code);
@@ -96,7 +96,7 @@ class StateExplanationTest {
   @ParameterizedTest
   @MethodSource("releasedFailures")
   void readsAReleasedFailure(String error, String sentence, CodedReason code) throws IOException {
-    journal.then(stored(new Failed("a", 1, owner, new RunError(error, sentence), 12)));
+    journal.then(stored(new Failed("a", 1, owner, RunError.of(error, sentence), 12)));
 
     assertThat(codeIn(journal)).isEqualTo(code);
     assertThat(codeAfterImport(storedWithoutCodes(export()))).isEqualTo(code);

@@ -67,7 +67,7 @@ final class ScaleCluster {
                 time,
                 this::claim,
                 this::queueProbe,
-                ref -> new DatasetReadiness.Answer.Ready("dataset"),
+                ref -> new DatasetReadiness.Answer.Ready("dataset", List.of()),
                 (run, encoder) -> new WeightsReadiness.Answer.Ready(),
                 () -> 0,
                 () -> false));
@@ -122,7 +122,7 @@ final class ScaleCluster {
   }
 
   private static Checkpoint checkpoint(String run) {
-    return new Checkpoint(HASH.substring(run.length()) + run, 1_000_000, 1, 430, 0.9);
+    return new Checkpoint(HASH.substring(run.length()) + run, 1_000_000, 1, 430, 0.9, null, null);
   }
 
   private void sendHeartbeat(int worker) {
@@ -141,7 +141,10 @@ final class ScaleCluster {
             List.of(),
             false,
             null,
-            NOON),
+            NOON,
+            null,
+            null,
+            null),
         NOON);
     master.tick();
   }

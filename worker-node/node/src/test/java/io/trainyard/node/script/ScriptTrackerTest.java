@@ -172,7 +172,7 @@ class ScriptTrackerTest {
 
   @Test
   void aCancelledScriptLearnsOfItAndItsLateBatchesCount() {
-    journal.scenario.then(new CancelRequested("a"));
+    journal.scenario.then(new CancelRequested("a", null, null));
 
     assertThat(send(master, batch(1)).state()).isEqualTo(RunState.CANCELLED);
     assertStored(1L);

@@ -15,6 +15,7 @@ import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.run.Search;
+import io.trainyard.node.testing.SampleRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +40,7 @@ public final class SearchScenario {
   }
 
   public SearchScenario submitted(SearchSpec spec) {
-    journal.then(new SearchSubmitted(SEARCH, spec, "hash"));
+    journal.then(new SearchSubmitted(SEARCH, spec, "hash", null));
     return this;
   }
 
@@ -52,7 +53,14 @@ public final class SearchScenario {
     int number = search().nextNumber();
     journal.then(
         new Submitted(
-            "t" + number, search().nextRun(), "hash", null, null, -100, new Trial(SEARCH, number)));
+            "t" + number,
+            search().nextRun(),
+            "hash",
+            null,
+            null,
+            -100,
+            new Trial(SEARCH, number),
+            null));
     return this;
   }
 
@@ -75,7 +83,7 @@ public final class SearchScenario {
     int attempt = journal.run("t" + trial).attemptNumber();
     Owner holder =
         Objects.requireNonNull(journal.run("t" + trial).lastAttempt().orElseThrow().owner());
-    journal.then(new TrialReported("t" + trial, attempt, holder, epoch, accuracy, loss));
+    journal.then(new TrialReported("t" + trial, attempt, holder, epoch, accuracy, loss, null));
     return this;
   }
 
@@ -86,6 +94,7 @@ public final class SearchScenario {
 
   private static RunResult result(String model, double accuracy) {
     PhaseTimes times = new PhaseTimes(0, 1, 0, 0, 0);
-    return new RunResult(model, 1, 1, 9, 90, 0.1, accuracy, 0.8, 0.2, List.of(), 1000, times);
+    return SampleRecords.runResult(
+        model, 1, 1, 9, 90, 0.1, accuracy, 0.8, 0.2, List.of(), 1000, times);
   }
 }

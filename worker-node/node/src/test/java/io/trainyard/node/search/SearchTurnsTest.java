@@ -46,7 +46,7 @@ class SearchTurnsTest {
 
   @Test
   void aFreeWorkerGoesToTheSearchOfWhoeverHasWaitedLongest() {
-    journal.then(new JournalEvent.SearchSubmitted("of-bob", searchOf("bob", "tune"), "hash"));
+    journal.then(new JournalEvent.SearchSubmitted("of-bob", searchOf("bob", "tune"), "hash", null));
     alice.runningTrial().succeeded(1, 0.9);
 
     assertThat(plan(1))
@@ -83,7 +83,7 @@ class SearchTurnsTest {
   private void submit(String person, String id, int priority) {
     journal.then(
         new JournalEvent.Submitted(
-            id, RunScenario.spec().by(person), "hash", null, null, priority));
+            id, RunScenario.spec().by(person), "hash", null, null, priority, null, null));
   }
 
   private List<JournalEvent> plan(int free) {

@@ -9,6 +9,7 @@ import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.run.StateExplanation;
+import io.trainyard.node.testing.SampleRecords;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class SearchViewsTest {
     List<List<Integer>> confusion =
         List.of(List.of(percent, 100 - percent), List.of(100 - percent, percent));
     RunResult result =
-        new RunResult(
+        SampleRecords.runResult(
             "m" + trial,
             1,
             1,

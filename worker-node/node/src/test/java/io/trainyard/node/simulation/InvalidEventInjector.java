@@ -23,6 +23,7 @@ import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.testing.SampleRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +133,7 @@ final class InvalidEventInjector {
       case 2 -> new CheckpointSaved(runId, attempt, owner, checkpoint());
       case 3 -> new Succeeded(runId, attempt, owner, result());
       case 4 ->
-          new AttemptFailed(runId, attempt, owner, new RunError(EndReasons.INTERNAL, "forged"), 0);
+          new AttemptFailed(runId, attempt, owner, RunError.of(EndReasons.INTERNAL, "forged"), 0);
       case 6 -> new Imported(runId, null, RunScenario.failedElsewhere("elsewhere"));
       case 5 -> new HandedOver(runId, attempt, owner, EndReasons.SHUTDOWN, 0);
       default -> new AttemptLost(runId, attempt, owner, "forged");
@@ -140,11 +141,11 @@ final class InvalidEventInjector {
   }
 
   private static Checkpoint checkpoint() {
-    return new Checkpoint("never-stored", 1, 1, 1_000_000, null);
+    return new Checkpoint("never-stored", 1, 1, 1_000_000, null, null, null);
   }
 
   private static RunResult result() {
-    return new RunResult(
+    return SampleRecords.runResult(
         "a-lie", 1, 1, 1, 1, 0, null, 1, 0, List.of(), 1, new PhaseTimes(0, 0, 0, 0, 0));
   }
 }

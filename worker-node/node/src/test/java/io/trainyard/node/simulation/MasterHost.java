@@ -7,6 +7,7 @@ import io.trainyard.node.master.dispatch.MasterCore;
 import io.trainyard.node.master.dispatch.MasterDependencies;
 import io.trainyard.node.master.dispatch.WeightsReadiness;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +73,7 @@ final class MasterHost implements SimulatedHost {
             (master, number, offset) ->
                 cluster.send(
                     started, new Heartbeat.Probe(master, number, offset, cluster.time().instant())),
-            ref -> new DatasetReadiness.Answer.Ready("dataset"),
+            ref -> new DatasetReadiness.Answer.Ready("dataset", List.of()),
             (run, encoder) -> new WeightsReadiness.Answer.Ready(),
             random::nextDouble,
             () -> false);

@@ -13,6 +13,7 @@ import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.FixedHelperCoordinator;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.run.EndReasons;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
@@ -256,7 +257,8 @@ final class SeededTrainingSession implements TrainingSession {
       int epoch = (int) ((copy.iteration() - 1) / SeededTrainingBackend.ITERATIONS_PER_EPOCH) + 1;
       Double accuracy = epochEnds ? Double.valueOf(random.nextDouble()) : null;
       saving = false;
-      listener.checkpointSaved(new Checkpoint(id, 1, epoch, copy.iteration(), accuracy));
+      listener.checkpointSaved(
+          new Checkpoint(id, 1, epoch, copy.iteration(), accuracy, null, null));
     }
   }
 
@@ -293,7 +295,7 @@ final class SeededTrainingSession implements TrainingSession {
 
   /** Fails with an error that may not occur again. */
   void failTemporarily() {
-    failure = new RunError(EndReasons.INTERNAL, "something broke");
+    failure = RunError.of(EndReasons.INTERNAL, "something broke");
   }
 
   @Override
@@ -335,7 +337,7 @@ final class SeededTrainingSession implements TrainingSession {
 
   @Override
   public RunProgress progress() {
-    return new RunProgress(
+    return SampleRecords.runProgress(
         attemptSpec.runId(),
         attemptSpec.attempt(),
         RunProgress.Phase.TRAINING,

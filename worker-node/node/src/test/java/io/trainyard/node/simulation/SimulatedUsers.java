@@ -62,7 +62,8 @@ final class SimulatedUsers {
   }
 
   void startSearch() {
-    submit(new SearchSubmitted(SEARCH, searchSpec(), "hash"), random.nextInt(60_000), () -> {});
+    submit(
+        new SearchSubmitted(SEARCH, searchSpec(), "hash", null), random.nextInt(60_000), () -> {});
   }
 
   /** Submits the runs within the given time, and sends random requests. */
@@ -86,7 +87,7 @@ final class SimulatedUsers {
   void resumeAll() {
     cluster.brokerJournal().registry().runs().values().stream()
         .filter(run -> run.phase() instanceof io.trainyard.node.run.RunPhase.Paused)
-        .forEach(run -> append(new ResumeRequested(run.id())));
+        .forEach(run -> append(new ResumeRequested(run.id(), null)));
     if (cluster.brokerJournal().registry().searches().find(SEARCH).isPresent()) {
       append(new SearchControlled(SEARCH, SearchAction.RESUME));
     }
@@ -133,16 +134,17 @@ final class SimulatedUsers {
     Integer minutes = random.nextBoolean() ? null : Integer.valueOf(1 + random.nextInt(4));
     Map<String, String> space = Map.of("learningRate", "0.0001..0.01");
     TaskRequest common =
-        new TaskRequest("mnist", 1 + random.nextInt(9), null, null, null, null, "sim", null, null);
+        new TaskRequest(
+            "mnist", 1 + random.nextInt(9), null, null, null, null, "sim", null, null, Map.of());
     return new SearchRequest("mlp", space, 5, minutes, SearchMethod.ASHA, common).toSpec(null);
   }
 
   private RunSpec spec() {
     int epochs = 1 + random.nextInt(sharing ? 9 : 4);
-    return new RunSpec(
+    return RunSpec.of(
         ModelType.MLP,
         "mnist",
-        new Hyperparameters(epochs, 128, 0.001, 42),
+        Hyperparameters.of(epochs, 128, 0.001, 42),
         null,
         List.of(),
         sharing ? workers() : Integer.valueOf(1));
@@ -184,7 +186,8 @@ final class SimulatedUsers {
   /** Users notice that a run is stalled. Most of them cancel or pause it. */
   void reactToStall(String runId) {
     int choice = random.nextInt(5);
-    JournalEvent request = choice < 2 ? new CancelRequested(runId) : new PauseRequested(runId);
+    JournalEvent request =
+        choice < 2 ? new CancelRequested(runId, null, null) : new PauseRequested(runId, null);
     if (choice < 4) {
       cluster.time().after(Duration.ofMillis(random.nextInt(15_000)), () -> append(request));
     }
@@ -199,14 +202,14 @@ final class SimulatedUsers {
 
   private JournalEvent request(String runId) {
     return switch (random.nextInt(13)) {
-      case 0 -> new CancelRequested(runId);
-      case 1, 2, 3 -> new PauseRequested(runId);
-      case 4, 5, 6 -> new ResumeRequested(runId);
+      case 0 -> new CancelRequested(runId, null, null);
+      case 1, 2, 3 -> new PauseRequested(runId, null);
+      case 4, 5, 6 -> new ResumeRequested(runId, null);
       case 7, 8 -> new SteerRequested(runId, SteerKey.LEARNING_RATE, 0.0001 * random.nextInt(100));
       case 9 -> new SteerRequested(runId, SteerKey.EPOCHS, 1 + random.nextInt(5));
       case 10 -> new Removed(runId);
       case 11 -> new PriorityChanged(runId, random.nextInt(5) - 2);
-      default -> new Annotated(runId, null, List.of("tag"), "note", null);
+      default -> new Annotated(runId, null, List.of("tag"), "note", null, null, null);
     };
   }
 

@@ -51,7 +51,14 @@ record VirtualPosition(AttemptSpec attemptSpec, VirtualWeights weights) {
         List.of(),
         1,
         new PhaseTimes(0, 0, 0, 0, 0),
-        weights.workers().isEmpty() ? null : weights.workers());
+        weights.workers().isEmpty() ? null : weights.workers(),
+        null,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of());
   }
 
   private static long iterations(double epochs) {

@@ -40,7 +40,7 @@ final class VirtualShardTrainer implements ShardTrainer {
 
   @Override
   public AveragedState averagedState() {
-    return new AveragedState(network.liveState(), List.of(new OptimizerStep.Group(0, 1, 1)));
+    return new AveragedState(network.liveState(), List.of(new OptimizerStep.Group(0, 1, 1, 0)));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
@@ -198,7 +199,9 @@ public final class VirtualTrainingSession implements TrainingSession {
             1,
             (int) (at / settings.iterationsPerEpoch()) + 1,
             at,
-            at % settings.iterationsPerEpoch() == 0 ? (double) at / (total + at) : null);
+            at % settings.iterationsPerEpoch() == 0 ? (double) at / (total + at) : null,
+            null,
+            null);
     saved = at;
     store.put(checkpoint);
     listener.checkpointSaved(checkpoint);
@@ -267,7 +270,7 @@ public final class VirtualTrainingSession implements TrainingSession {
   @Override
   public RunProgress progress() {
     @Nullable Double loss = null;
-    return new RunProgress(
+    return RunProgress.ofOneWorker(
         attemptSpec.runId(),
         attemptSpec.attempt(),
         RunProgress.Phase.TRAINING,
@@ -300,7 +303,7 @@ public final class VirtualTrainingSession implements TrainingSession {
   }
 
   private RunResult result() {
-    return new RunResult(
+    return SampleRecords.runResult(
         "model-of-" + attemptSpec.runId(),
         1,
         1,

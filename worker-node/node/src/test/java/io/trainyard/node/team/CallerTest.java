@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CallerTest {
   private static Rights rightsOf(Role role, boolean lends) {
-    return new Caller(new Person("alice", role, null, null, List.of()), lends).rights();
+    return new Caller(new Person("alice", role, null, null, List.of()), lends, null).rights();
   }
 
   @ParameterizedTest
@@ -53,7 +53,7 @@ class CallerTest {
         .filteredOn(new Caller(alice, true, "desk")::runs)
         .containsExactly(scenario.run("script"));
     assertThat(new Caller(alice, true, "laptop").runs(scenario.run("script"))).isFalse();
-    assertThat(new Caller(alice, false).runs(scenario.run("script"))).isFalse();
+    assertThat(new Caller(alice, false, null).runs(scenario.run("script"))).isFalse();
   }
 
   @Test

@@ -82,8 +82,8 @@ public final class AllEventsJournal {
     then(
         new SteerRequested("a", SteerKey.LEARNING_RATE, 0.01),
         new SteerApplied("a", 3, owner, request, 40),
-        new CheckpointSaved("a", 3, owner, new Checkpoint("c1", 100, 1, 50, 0.9)),
-        new AttemptFailed("a", 3, owner, new RunError("IO", "the disk broke"), 70));
+        new CheckpointSaved("a", 3, owner, new Checkpoint("c1", 100, 1, 50, 0.9, null, null)),
+        new AttemptFailed("a", 3, owner, RunError.of("IO", "the disk broke"), 70));
     started("a", 4, 50);
     then(new HandedOver("a", 4, owner, EndReasons.SHUTDOWN, 80));
     started("a", 5, 50);
@@ -106,19 +106,21 @@ public final class AllEventsJournal {
             RunScenario.spec(),
             "hash-b",
             new Lineage("a", Lineage.Kind.CONTINUE),
-            new Checkpoint("m", 1, 1, 10, null),
-            3),
-        new PauseRequested("b"),
-        new ResumeRequested("b"),
+            new Checkpoint("m", 1, 1, 10, null, null, null),
+            3,
+            null,
+            null),
+        new PauseRequested("b", null),
+        new ResumeRequested("b", null),
         new PriorityChanged("b", 7),
-        new Annotated("b", "name", List.of("tag"), "two\nlines", false),
+        new Annotated("b", "name", List.of("tag"), "two\nlines", false, null, null),
         Submitted.of("gone", RunScenario.spec(), "hash-gone"),
-        new CancelRequested("gone"),
+        new CancelRequested("gone", null, null),
         new Removed("gone"),
         Submitted.of("cancelled", RunScenario.spec(), "hash-c"),
-        new CancelRequested("cancelled"),
+        new CancelRequested("cancelled", null, null),
         Submitted.of("paused", RunScenario.spec(), "hash-p"),
-        new PauseRequested("paused"));
+        new PauseRequested("paused", null));
   }
 
   private void aSearch() {
@@ -132,17 +134,18 @@ public final class AllEventsJournal {
             "dataset",
             -100);
     then(
-        new SearchSubmitted("s", spec, "hash-s"),
-        new Submitted("trial", RunScenario.spec(), "hash-s", null, null, -100, new Trial("s", 1)));
+        new SearchSubmitted("s", spec, "hash-s", null),
+        new Submitted(
+            "trial", RunScenario.spec(), "hash-s", null, null, -100, new Trial("s", 1), null));
     started("trial", 1, 0);
     then(
-        new TrialReported("trial", 1, owner, 1, 0.9, 0.3),
+        new TrialReported("trial", 1, owner, 1, 0.9, 0.3, null),
         new Succeeded("trial", 1, owner, RunScenario.result()),
         new SearchControlled("s", SearchAction.PAUSE),
-        new SearchEnded("s", "trial", "best-digits"),
-        new SearchSubmitted("gone search", spec, "hash-gone"),
+        new SearchEnded("s", "trial", "best-digits", null),
+        new SearchSubmitted("gone search", spec, "hash-gone", null),
         new SearchControlled("gone search", SearchAction.CANCEL),
-        new SearchEnded("gone search", null, null),
+        new SearchEnded("gone search", null, null, null),
         new SearchRemoved("gone search"));
   }
 
@@ -163,7 +166,7 @@ public final class AllEventsJournal {
   private void endings() {
     then(Submitted.of("failed", RunScenario.spec(), "hash-f"));
     started("failed", 1, 0);
-    then(new Failed("failed", 1, owner, new RunError("DIVERGED", "the loss is NaN"), 7));
+    then(new Failed("failed", 1, owner, RunError.of("DIVERGED", "the loss is NaN"), 7));
     then(Submitted.of("d", RunScenario.spec(), "hash-d"));
     started("d", 1, 0);
     then(

@@ -55,7 +55,8 @@ class ExportFormatTest {
   @Test
   void picturesAndTablesHaveFormat2() throws IOException {
     TablePreparation table =
-        new TablePreparation(List.of(), List.of("price"), true, "price", null, null, PRICE);
+        new TablePreparation(
+            List.of(), List.of("price"), true, "price", null, List.of(), PRICE, null, null);
     store("table", DatasetManifest.TABULAR_CLASSIFICATION, table, null);
 
     assertThat(formatOf("animals", "table")).isEqualTo(2);
@@ -63,7 +64,7 @@ class ExportFormatTest {
 
   @Test
   void picturesWithAStyleNeedFormat6() throws IOException {
-    PicturePreparation plain = new PicturePreparation(PicturePreparation.Fit.PAD);
+    PicturePreparation plain = PicturePreparation.of(PicturePreparation.Fit.PAD);
     store("drawings", DatasetManifest.IMAGE_CLASSIFICATION, plain.with(KnownStyles.MNIST), null);
 
     assertThat(formatOf("animals", "drawings")).isEqualTo(6);
@@ -71,7 +72,7 @@ class ExportFormatTest {
 
   @Test
   void picturesFromATableNeedFormat6() throws IOException {
-    PicturePreparation plain = new PicturePreparation(PicturePreparation.Fit.PAD);
+    PicturePreparation plain = PicturePreparation.of(PicturePreparation.Fit.PAD);
     PictureColumns columns = new PictureColumns("emotion", List.of("pixels"), 48, Map.of());
     store("faces", DatasetManifest.IMAGE_CLASSIFICATION, plain.from(columns), null);
 
@@ -110,6 +111,8 @@ class ExportFormatTest {
             true,
             null,
             null,
+            null,
+            null,
             null);
     store("released", DatasetKind.FORECAST.key(), forecast(null), 1);
     store("read", DatasetKind.FORECAST.key(), forecast(reading), 1);
@@ -122,7 +125,7 @@ class ExportFormatTest {
   void aForecastWithTheCorrectedCalendarsNeedsFormat5() throws IOException {
     SeriesReading reading =
         new SeriesReading(
-            new ReadingOptions(null, null, null, "JP", null),
+            new ReadingOptions(null, null, null, "JP", null, null),
             ReadingOptions.Combine.SUM,
             ReadingOptions.Missing.ZERO,
             false,
@@ -140,12 +143,12 @@ class ExportFormatTest {
   void aVerdictAboutARareClassNeedsFormat4() throws IOException {
     clusters.addSucceededRun(TwoClusters.RUN, null);
     Estimate rare =
-        new Estimate("accuracy", 0.9, 0.8, 1, 0.9, 99, null, null)
-            .withRare(new RareClass("cat", 0.7, 0.2, 0.1));
+        Estimate.of("accuracy", 0.9, 0.8, 1, 0.9, 99, null, null)
+            .withRare(new RareClass("cat", 0.7, 0.2, 0.1, null));
     clusters.outcome =
         result ->
             result.withAssessment(
-                new Assessment(
+                Assessment.withoutVerdict(
                     rare,
                     List.of(),
                     List.of(),
@@ -166,7 +169,7 @@ class ExportFormatTest {
   @Test
   void aVerdictAboutRowsWithoutAnAmountNeedsFormat6() throws IOException {
     Estimate estimate =
-        new Estimate("error", 5, 4, 6, 9, 99, null, null)
+        Estimate.of("error", 5, 4, 6, 9, 99, null, null)
             .withSums(new Sums(Sums.EXPECTED, 1, true, null, new Sums.LeftOut(50, 149)));
     clusters.outcome =
         result ->
@@ -188,7 +191,7 @@ class ExportFormatTest {
             List.of(),
             reading,
             Map.of()),
-        new TimeStep(TimeStep.Unit.DAY, 1, 0, 1),
+        TimeStep.of(TimeStep.Unit.DAY, 1, 0, 1),
         7,
         0,
         new ForecastPreparation.Scaling(0, 1, 100, List.of()),
@@ -223,6 +226,8 @@ class ExportFormatTest {
             null,
             null,
             labelFloats,
+            null,
+            null,
             null));
   }
 

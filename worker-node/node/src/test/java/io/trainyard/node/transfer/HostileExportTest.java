@@ -136,7 +136,7 @@ class HostileExportTest {
     String name = ExportIndex.run(RUN);
     JsonNode run = Json.read(bytes(name), JsonNode.class);
     ((ObjectNode) view(run).path("result"))
-        .putPOJO("estimate", new Estimate("auc", 0.5, 0.4, 0.6, 0.1, 100, null, null));
+        .putPOJO("estimate", Estimate.of("auc", 0.5, 0.4, 0.6, 0.1, 100, null, null));
 
     assertForged(name, new String(Json.bytes(run), UTF_8), "an unknown metric");
   }

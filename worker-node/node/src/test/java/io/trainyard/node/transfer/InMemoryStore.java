@@ -13,6 +13,7 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.dataset.ImportableDataset;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.Checksums;
@@ -91,7 +92,7 @@ final class InMemoryStore implements Exporter.ExportSource, ImportDestination {
 
   private DatasetView describe(String id, String name) {
     DatasetView view =
-        new DatasetView(
+        SampleRecords.datasetView(
             id,
             name,
             "upload",
@@ -183,7 +184,9 @@ final class InMemoryStore implements Exporter.ExportSource, ImportDestination {
         108,
         90,
         1,
-        0);
+        0,
+        null,
+        null);
   }
 
   @Override

@@ -85,7 +85,12 @@ class TransferTest {
   @Test
   void aRunWithATakenIdGetsANewOneAndItsChildrenReferToIt() throws IOException {
     clusters.addSucceededRun(CHILD, new Lineage(RUN, Lineage.Kind.CLONE));
-    clusters.here.scenario.submitted(RUN).then(new CancelRequested(RUN)).then(new Removed(RUN));
+    clusters
+        .here
+        .scenario
+        .submitted(RUN)
+        .then(new CancelRequested(RUN, null, null))
+        .then(new Removed(RUN));
     Path file = export(CHILD, RUN);
 
     List<ImportedRun> runs = clusters.importFile(file).runs();

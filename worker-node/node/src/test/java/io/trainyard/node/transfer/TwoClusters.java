@@ -18,7 +18,6 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.telemetry.LogLine;
-import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.NetworkLayout;
@@ -26,6 +25,7 @@ import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.master.predict.SmallModel;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.ExportRequest;
+import io.trainyard.node.testing.SampleRecords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ final class TwoClusters {
                 run, 1, owner, outcome.apply(result(storeThere.put(model), model.length))));
     for (long i = 1; i <= 2; i++) {
       storeThere.pendingMetrics.add(
-          new Metric.Iteration(run, 1, i, "worker-7", 1, 1, 5 * i, 10, 0.5 / i, 900, NOON));
+          SampleRecords.iteration(run, 1, i, "worker-7", 1, 1, 5 * i, 10, 0.5 / i, 900, NOON));
     }
     storeThere.lines.add(new LogLine("worker-7", run, 1, 1, "INFO", "x", "hello", NOON));
   }
@@ -77,17 +77,17 @@ final class TwoClusters {
   /** Adds a failed run with a checkpoint. */
   void addFailedRun(String run) throws IOException {
     byte[] state = SmallModel.checkpoint(run);
-    Checkpoint saved = new Checkpoint(storeThere.put(state), state.length, 1, 10, 0.9);
+    Checkpoint saved = new Checkpoint(storeThere.put(state), state.length, 1, 10, 0.9, null, null);
     start(run, null)
         .then(new CheckpointSaved(run, 1, owner, saved))
-        .then(new Failed(run, 1, owner, new RunError("DIVERGED", "the loss is NaN"), 12));
+        .then(new Failed(run, 1, owner, RunError.of("DIVERGED", "the loss is NaN"), 12));
   }
 
   private RunScenario start(String run, @Nullable Lineage parent) {
-    RunSpec spec = new RunSpec(ModelType.MLP, "animals", settings, null, List.of());
+    RunSpec spec = RunSpec.of(ModelType.MLP, "animals", settings, null, List.of());
     return there
         .scenario
-        .then(new Submitted(run, spec, "hash of " + run, parent, null, null))
+        .then(new Submitted(run, spec, "hash of " + run, parent, null, null, null, null))
         .then(new AttemptOpened(run, 1, "worker-7", dataset.id()))
         .then(new Claimed(run, 1, owner))
         .then(new Started(run, 1, owner, 0, RunScenario.START, RunScenario.START));
@@ -98,7 +98,7 @@ final class TwoClusters {
         NetworkLayout.of(
                 ModelType.MLP, ItemShape.of(4, 4), 3, Hyperparameters.defaultsOf(ModelType.MLP))
             .parameterCount();
-    return new RunResult(
+    return SampleRecords.runResult(
         modelId,
         bytes,
         parameters,

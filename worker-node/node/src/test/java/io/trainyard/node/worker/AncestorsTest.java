@@ -32,9 +32,9 @@ class AncestorsTest {
   @Test
   void aRateThatDivergedStaysOutOfReachForLaterGenerationsWithTheSameOptimizer() {
     start("first", null, USUAL.withLearningRate(0.001));
-    scenario.then(new Failed("first", 1, owner, new RunError("DIVERGED", "the loss is NaN"), 6));
+    scenario.then(new Failed("first", 1, owner, RunError.of("DIVERGED", "the loss is NaN"), 6));
     start("second", "first", USUAL.withLearningRate(0.0001));
-    scenario.then(new Failed("second", 1, owner, new RunError("OUT_OF_MEMORY", "why"), 6));
+    scenario.then(new Failed("second", 1, owner, RunError.of("OUT_OF_MEMORY", "why"), 6));
     submit("third", "second", USUAL);
     submit("sgd", "second", USUAL.with(HyperparameterCatalog.OPTIMIZER, "sgd"));
 
@@ -71,8 +71,8 @@ class AncestorsTest {
   }
 
   private void submit(String run, @Nullable String parent, Hyperparameters settings) {
-    RunSpec spec = new RunSpec(ModelType.MLP, "mnist", settings, null, List.of());
+    RunSpec spec = RunSpec.of(ModelType.MLP, "mnist", settings, null, List.of());
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
-    scenario.then(new Submitted(run, spec, "hash", lineage, null, null));
+    scenario.then(new Submitted(run, spec, "hash", lineage, null, null, null, null));
   }
 }

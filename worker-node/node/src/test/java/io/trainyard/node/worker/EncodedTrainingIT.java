@@ -91,8 +91,8 @@ class EncodedTrainingIT {
 
   private static AttemptSpec attempt(int number, String dataset, List<Checkpoint> checkpoints) {
     RunSpec spec =
-        new RunSpec(
-            ModelType.MLP, "reviews", new Hyperparameters(2, 32, 0.001, 5), null, List.of(), 1);
+        RunSpec.of(
+            ModelType.MLP, "reviews", Hyperparameters.of(2, 32, 0.001, 5), null, List.of(), 1);
     return new AttemptSpec(
         "a",
         number,
@@ -120,7 +120,9 @@ class EncodedTrainingIT {
         new DatasetUpload(
             "reviews",
             new DatasetUpload.Content.Csv(new UploadedFile(file, "reviews.csv"), null),
-            UploadOptions.NONE);
+            UploadOptions.NONE,
+            false,
+            null);
     return datasets.add(upload).id();
   }
 }

@@ -80,7 +80,7 @@ public final class RealWorker {
             Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
         new SyntheticDigitDataset(new SyntheticDigits(2_000, 1), new SyntheticDigits(500, 2)),
         dataset -> List.of(),
-        new StagingConfig(folder, 0),
+        StagingConfig.of(folder, 0),
         view -> {},
         Clock.systemUTC());
   }

@@ -79,8 +79,7 @@ class SteeringReplayIT {
     scenario.running("a", scenario.worker("worker-1"));
     scenario.then(new SteerRequested("a", SteerKey.LEARNING_RATE, 10));
     RunSpec spec =
-        new RunSpec(
-            ModelType.MLP, "mnist", new Hyperparameters(2, 16, 0.001, 5), null, List.of(), 1);
+        RunSpec.of(ModelType.MLP, "mnist", Hyperparameters.of(2, 16, 0.001, 5), null, List.of(), 1);
 
     RecordingSessionListener diverged =
         train(
@@ -138,7 +137,15 @@ class SteeringReplayIT {
 
   private static AttemptSpec attemptSpec(RunScenario scenario, int attempt, String dataset) {
     return AttemptSpec.of(
-        new Task("a", attempt, RunScenario.spec(), dataset, scenario.registry().offset()),
+        new Task(
+            "a",
+            attempt,
+            RunScenario.spec(),
+            dataset,
+            scenario.registry().offset(),
+            null,
+            null,
+            null),
         scenario.run("a"),
         FailedSettings.NONE);
   }

@@ -117,12 +117,12 @@ class WorkerCoreTest {
     VirtualWorker worker = scenario.training("w1");
     scenario.await(() -> training(worker).iteration() == 14);
 
-    scenario.brokerJournal.append(new PauseRequested(RUN));
+    scenario.brokerJournal.append(new PauseRequested(RUN, null));
     scenario.await(() -> scenario.state() == RunState.PAUSED);
     long pausedAt = scenario.run().checkpoints().latestIteration();
     scenario.advance(Duration.ofSeconds(1));
     assertThat(worker.core().freeSlots()).isEqualTo(1);
-    scenario.brokerJournal.append(new ResumeRequested(RUN));
+    scenario.brokerJournal.append(new ResumeRequested(RUN, null));
     scenario.open(worker);
     scenario.await(() -> scenario.state().isTerminal());
 
@@ -152,9 +152,9 @@ class WorkerCoreTest {
   void aTrialReportsEachEpochOnceAlthoughItsNextAttemptRepeatsSome() {
     SearchSpec search = SearchScenario.spec(SearchMethod.RANDOM, 1);
     Trial trial = new Trial("s", 1);
-    scenario.brokerJournal.append(new SearchSubmitted("s", search, "hash"));
+    scenario.brokerJournal.append(new SearchSubmitted("s", search, "hash", null));
     scenario.brokerJournal.append(
-        new Submitted(RUN, RunScenario.spec(), "hash", null, null, null, trial));
+        new Submitted(RUN, RunScenario.spec(), "hash", null, null, null, trial, null));
     VirtualWorker worker = scenario.training("w1");
     scenario.await(() -> !scenario.counted(TrialReported.class).isEmpty());
     worker.process().kill();
@@ -184,7 +184,7 @@ class WorkerCoreTest {
     VirtualTrainingSession training = training(worker);
     scenario.await(() -> training.iteration() == 4);
 
-    scenario.brokerJournal.append(new CancelRequested(RUN));
+    scenario.brokerJournal.append(new CancelRequested(RUN, null, null));
     scenario.advance(Duration.ofSeconds(1));
 
     assertThat(scenario.state()).isEqualTo(RunState.CANCELLED);
@@ -197,7 +197,7 @@ class WorkerCoreTest {
     VirtualWorker worker = scenario.training("w1");
     scenario.store.disconnect();
 
-    scenario.brokerJournal.append(new CancelRequested(RUN));
+    scenario.brokerJournal.append(new CancelRequested(RUN, null, null));
     scenario.advance(Duration.ofSeconds(9));
 
     assertThat(scenario.state()).isEqualTo(RunState.CANCELLED);
@@ -245,14 +245,14 @@ class WorkerCoreTest {
   @Test
   void aTemporaryFailureEndsTheAttemptAndAPermanentOneTheRun() {
     VirtualWorker worker = scenario.training("w1");
-    training(worker).fail(new RunError(EndReasons.INTERNAL, "broke"), false);
+    training(worker).fail(RunError.of(EndReasons.INTERNAL, "broke"), false);
     scenario.advance(Duration.ofSeconds(1));
     assertThat(scenario.counted(AttemptFailed.class)).hasSize(1);
     assertThat(scenario.state()).isEqualTo(RunState.QUEUED);
 
     scenario.open(worker);
     scenario.advance(Duration.ofSeconds(2));
-    training(worker).fail(new RunError(EndReasons.DIVERGED, "NaN"), true);
+    training(worker).fail(RunError.of(EndReasons.DIVERGED, "NaN"), true);
     scenario.advance(Duration.ofSeconds(1));
 
     assertThat(scenario.state()).isEqualTo(RunState.FAILED);

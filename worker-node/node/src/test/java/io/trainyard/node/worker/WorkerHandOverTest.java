@@ -27,7 +27,7 @@ class WorkerHandOverTest {
     VirtualWorker worker = scenario.training("w1");
     training(worker).hang();
 
-    scenario.brokerJournal.append(new CancelRequested(RUN));
+    scenario.brokerJournal.append(new CancelRequested(RUN, null, null));
     scenario.advance(Duration.ofSeconds(9));
 
     assertThat(scenario.state()).isEqualTo(RunState.CANCELLED);
@@ -69,7 +69,7 @@ class WorkerHandOverTest {
   void aTrainingThatWaitsForTheStoreIsNotStalled() {
     VirtualWorker worker = scenario.training("w1");
     scenario.store.disconnect();
-    scenario.brokerJournal.append(new PauseRequested(RUN));
+    scenario.brokerJournal.append(new PauseRequested(RUN, null));
 
     scenario.advance(Duration.ofMinutes(5));
     assertThat(worker.endedBecause()).isNull();

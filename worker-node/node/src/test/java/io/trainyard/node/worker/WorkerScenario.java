@@ -58,7 +58,7 @@ final class WorkerScenario {
     int attempt = run().attemptNumber() + 1;
     String id = worker.process().name();
     long offset = brokerJournal.append(new AttemptOpened(RUN, attempt, id, "dataset"));
-    Task task = new Task(RUN, attempt, RunScenario.spec(), "dataset", offset);
+    Task task = new Task(RUN, attempt, RunScenario.spec(), "dataset", offset, null, null, null);
     var unused = worker.core().offer(task);
     return task;
   }

@@ -269,7 +269,14 @@ class DamagedBlobRepairIT {
                 List.of(),
                 training,
                 none,
-                none));
+                none,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
     String id = store.put(BlobKind.MANIFEST, ByteBuffer.wrap(manifest), Map.of()).id();
     new CassandraDatasets(session).put(DatasetRowFixture.underReplicated(id, name));
   }

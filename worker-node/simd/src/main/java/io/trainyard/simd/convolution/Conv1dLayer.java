@@ -180,7 +180,8 @@ public final class Conv1dLayer implements Layer {
   private Pass patchPass(Pass pass) {
     int outputLength = shape.outputLength();
     Pass all =
-        new Pass(0, pass.batchSize() * outputLength, pass.training(), pass.seed(), pass.splitter());
+        Pass.ofFirstStep(
+            0, pass.batchSize() * outputLength, pass.training(), pass.seed(), pass.splitter());
     if (pass.sampledRows() == null) {
       return all;
     }

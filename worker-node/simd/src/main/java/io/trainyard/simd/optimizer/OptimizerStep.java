@@ -21,17 +21,6 @@ public record OptimizerStep(
     List<Group> groups,
     double batchWeight) {
 
-  /** Creates a step with a batch weight of 1. */
-  public OptimizerStep(
-      UpdateRule rule,
-      double learningRate,
-      long iteration,
-      double l2,
-      double decoupledDecay,
-      List<Group> groups) {
-    this(rule, learningRate, iteration, l2, decoupledDecay, groups, 1);
-  }
-
   /** Returns the same step for a gradient that is multiplied by the factor. */
   OptimizerStep scaled(double factor) {
     return new OptimizerStep(
@@ -48,9 +37,6 @@ public record OptimizerStep(
    * @param untrainedBefore how many of the parameters before it are in no group, and have no state
    */
   public record Group(int first, int end, double rateFactor, int untrainedBefore) {
-    public Group(int first, int end, double rateFactor) {
-      this(first, end, rateFactor, 0);
-    }
 
     /** Returns the group of a parameter that is trained. */
     public static Group of(int parameter, List<Group> groups) {

@@ -61,7 +61,7 @@ class Conv2dLayersTest {
     float[] input = randomFloats(2 * shape.inputSize(), values);
     float[] gradOutput = randomFloats(2 * layers.outputSize(), values);
     float[] gradient = new float[parameters.length];
-    Layer.Pass pass = new Layer.Pass(0, 2, true, 0, Splitter.NONE);
+    Layer.Pass pass = Layer.Pass.ofFirstStep(0, 2, true, 0, Splitter.NONE);
 
     Matrix output = layers.forward(twoRows(input), pass);
     layers.backward(

@@ -45,7 +45,7 @@ public final class CassandraCheck {
     Summary summary = replication.apply(state);
     double millis = (System.nanoTime() - began) / 1e6;
     if (state.isComplete() && summary.equals(Summary.ALL_INTACT)) {
-      return new Health.Dependency(NAME, Health.State.UP, millis, null);
+      return Health.Dependency.of(NAME, Health.State.UP, millis, null);
     }
     List<CodedReason> reasons = codedReasons(state, summary);
     String why = reasons.stream().map(CodedReason::sentence).collect(Collectors.joining(" "));

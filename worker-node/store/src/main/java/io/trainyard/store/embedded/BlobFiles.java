@@ -42,10 +42,6 @@ record BlobFiles(Path folder, Database database, Retry retry) implements BlobByt
     Path make(PatientFiles.Change<Path> change) throws IOException;
   }
 
-  BlobFiles(Path folder, Database database) {
-    this(folder, database, PatientFiles::make);
-  }
-
   Path fileOf(String id) {
     if (!ID.matcher(id).matches()) {
       throw new IllegalArgumentException("not the id of a blob: " + id);

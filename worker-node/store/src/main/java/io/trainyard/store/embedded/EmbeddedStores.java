@@ -114,7 +114,7 @@ public final class EmbeddedStores implements Stores {
   private static HealthCheck unused(String service) {
     String why = "Not used: the embedded mode keeps its data in SQLite and in files.";
     return new HealthCheck(
-        service, false, why, () -> new Health.Dependency(service, Health.State.UP, null, why));
+        service, false, why, () -> Health.Dependency.of(service, Health.State.UP, null, why));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.trainyard.store.embedded;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.internal.file.Digests;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
@@ -44,7 +45,7 @@ final class FileBlobs implements BlobStorage {
   FileBlobs(Path folder, Database database, InstantSource clock, MeterRegistry meters) {
     this.database = database;
     this.records = new SqliteBlobRecords(database);
-    this.files = new BlobFiles(folder, database);
+    this.files = new BlobFiles(folder, database, PatientFiles::make);
     this.clock = clock;
     this.damaged = meters.counter(StoreMetrics.CHUNKS_CORRUPT);
     this.lost = meters.counter(StoreMetrics.BLOBS_DAMAGED, StoreMetrics.OUTCOME, "lost");

@@ -140,10 +140,10 @@ final class SqliteLog implements RecordLog, AutoCloseable {
             .toList();
     String why = "The embedded mode runs no Kafka; SQLite keeps these topics.";
     try {
-      return new KafkaStatus(Health.State.UP, List.of(), null, topics, 0, taskLag(), why);
+      return new KafkaStatus(Health.State.UP, List.of(), null, topics, 0, taskLag(), why, null);
     } catch (LogException e) {
       return new KafkaStatus(
-          Health.State.DOWN, List.of(), null, List.of(), 0, null, e.getMessage());
+          Health.State.DOWN, List.of(), null, List.of(), 0, null, e.getMessage(), null);
     }
   }
 

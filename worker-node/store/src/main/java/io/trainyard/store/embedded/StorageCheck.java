@@ -35,9 +35,9 @@ record StorageCheck(Database database, SqliteBlobRecords records) {
     double millis = (System.nanoTime() - began) / 1e6;
     Optional<String> failure = database.lastWriteFailure();
     if (failure.isPresent()) {
-      return new Health.Dependency(NAME, Health.State.DOWN, null, failure.get());
+      return Health.Dependency.of(NAME, Health.State.DOWN, null, failure.get());
     } else if (lost.isEmpty()) {
-      return new Health.Dependency(NAME, Health.State.UP, millis, null);
+      return Health.Dependency.of(NAME, Health.State.UP, millis, null);
     }
     List<String> some = lost.subList(0, Math.min(lost.size(), MAX_DESCRIPTIONS));
     CodedReason why = CodedReason.of(ReasonCode.DATA_LOST, Words.first(some, lost.size()));

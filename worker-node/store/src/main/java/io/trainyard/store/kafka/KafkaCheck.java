@@ -27,7 +27,7 @@ public final class KafkaCheck {
     Health.State state = status.status();
     CodedReason degraded = CodedReason.of(ReasonCode.KAFKA_DEGRADED, String.valueOf(status.why()));
     return switch (state) {
-      case UP -> new Health.Dependency(NAME, state, millis, null);
+      case UP -> Health.Dependency.of(NAME, state, millis, null);
       case DEGRADED ->
           new Health.Dependency(
               NAME, state, millis, degraded.sentence(), problems(status, degraded));

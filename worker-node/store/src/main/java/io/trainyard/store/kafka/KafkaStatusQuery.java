@@ -71,7 +71,7 @@ record KafkaStatusQuery(Admin admin, int knownBrokers, long deadline) {
   }
 
   private static KafkaStatus down(String why) {
-    return new KafkaStatus(Health.State.DOWN, List.of(), null, List.of(), 0, null, why);
+    return new KafkaStatus(Health.State.DOWN, List.of(), null, List.of(), 0, null, why, null);
   }
 
   KafkaStatus run() throws ExecutionException, InterruptedException, TimeoutException {
@@ -103,7 +103,7 @@ record KafkaStatusQuery(Admin admin, int knownBrokers, long deadline) {
     KafkaStatus.GroupLag lag = lag(faults);
     int leader = controller.getAsInt();
     return faults.isEmpty()
-        ? new KafkaStatus(Health.State.UP, brokers, leader, topics, lacking, lag, null)
+        ? new KafkaStatus(Health.State.UP, brokers, leader, topics, lacking, lag, null, null)
         : new KafkaStatus(
             Health.State.DEGRADED,
             brokers,
@@ -128,7 +128,7 @@ record KafkaStatusQuery(Admin admin, int knownBrokers, long deadline) {
                 + ": without a majority nothing can be written, and the list of"
                 + " brokers may be outdated";
     Health.State state = majority ? Health.State.DEGRADED : Health.State.DOWN;
-    return new KafkaStatus(state, listed, null, List.of(), 0, null, why);
+    return new KafkaStatus(state, listed, null, List.of(), 0, null, why, null);
   }
 
   /** A request that the broker answers by itself. */

@@ -31,6 +31,16 @@ public final class DatasetRowFixture {
             1,
             List.of(),
             null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
             null);
     return new DatasetTable.DatasetRow(view, Set.of("digest"));
   }

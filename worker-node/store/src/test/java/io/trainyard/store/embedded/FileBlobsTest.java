@@ -141,7 +141,9 @@ class FileBlobsTest {
     Files.setLastModifiedTime(Files.createFile(unfinished.resolve("old")), FileTime.fromMillis(0));
 
     try (Database database = Database.open(stores.folder())) {
-      assertThat(new BlobFiles(stores.folder().resolve("blobs"), database).ids()).isEmpty();
+      assertThat(
+              new BlobFiles(stores.folder().resolve("blobs"), database, PatientFiles::make).ids())
+          .isEmpty();
     }
 
     assertThat(stores.blobFiles()).containsExactly(young);

@@ -52,7 +52,7 @@ class StoreCopyIT {
   private static final Partition METRICS = new Partition(Topics.METRICS, 3);
   private static final Partition EXPIRED = new Partition(Topics.LOGS, 1);
   private static final long FIRST = 60_000;
-  private static final TokenView TOKEN = new TokenView("t1", "shop", "best", Samples.NOON);
+  private static final TokenView TOKEN = new TokenView("t1", "shop", "best", Samples.NOON, null);
   private static final ByteBuffer CHUNK = Samples.noise(200_000, 1);
   private static final ByteBuffer MODEL = Samples.noise(2_500_000, 2);
   private static final EmbeddingKey KEY = new EmbeddingKey(Checksums.sha256(CHUNK), "e", 4, 2);

@@ -55,7 +55,7 @@ class RunHistoryIT {
   @Test
   void returnsMetricsInOrderEvenIfTheyArriveOutOfOrder() {
     Metric epoch =
-        new Metric.Epoch(run, 2, 2, "worker-1", 1, 2, 20, 0.4, null, null, 1.5, 900, NOON);
+        new Metric.Epoch(run, 2, 2, "worker-1", 1, 2, 20, 0.4, null, null, 1.5, 900, NOON, null);
 
     history.appendMetrics(List.of(point(2, 1), point(1, 2), epoch, point(1, 1))).join();
 

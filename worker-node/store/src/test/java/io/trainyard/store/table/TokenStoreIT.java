@@ -13,7 +13,7 @@ record TokenStoreIT(TestStores stores) {
   @Test
   void aRevokedTokenNeverComesBack() {
     TokenStore tokens = stores.stores().tokens();
-    TokenView token = new TokenView("id", "shop", null, Samples.NOON);
+    TokenView token = new TokenView("id", "shop", null, Samples.NOON, null);
 
     tokens.add("kept", token);
     tokens.add("ended", token);

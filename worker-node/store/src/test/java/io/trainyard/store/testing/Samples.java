@@ -80,7 +80,25 @@ public final class Samples {
 
   public static Metric point(String run, int attempt, long sequence) {
     return new Metric.Iteration(
-        run, attempt, sequence, "worker-1", 1, 2, sequence * 10, 1000, 0.5, 1234.5, NOON);
+        run,
+        attempt,
+        sequence,
+        "worker-1",
+        1,
+        2,
+        sequence * 10,
+        1000,
+        0.5,
+        1234.5,
+        NOON,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** More lines than a page, of which three at a time have the same attempt and sequence. */

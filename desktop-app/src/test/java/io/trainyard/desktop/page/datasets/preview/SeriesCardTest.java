@@ -79,7 +79,8 @@ class SeriesCardTest {
             ReadingOptions.Combine.SUM,
             ReadingOptions.Missing.ZERO,
             holidays,
-            false);
+            false,
+            null);
     SeriesPreview series =
         new SeriesPreview(
             "",

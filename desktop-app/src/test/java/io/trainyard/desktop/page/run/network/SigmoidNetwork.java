@@ -74,6 +74,7 @@ final class SigmoidNetwork {
         null,
         0.001,
         sample(8, iteration),
-        findings);
+        findings,
+        null);
   }
 }

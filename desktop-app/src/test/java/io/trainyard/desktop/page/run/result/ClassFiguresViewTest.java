@@ -26,10 +26,11 @@ class ClassFiguresViewTest {
         WindowThread.get(
             () -> {
               ClassFiguresView view = new ClassFiguresView(new FakeWindow().withoutDataset(folder));
-              ClassFigures red = new ClassFigures("red", 10, 8, 16, 0.5, 0.8).ofTag(0.37, 0.61);
+              ClassFigures red =
+                  new ClassFigures("red", 10, 8, 16, 0.5, 0.8, null, null, null).ofTag(0.37, 0.61);
               ItemPage none = ItemPage.of(List.of());
               view.show(
-                  new Assessment(
+                  Assessment.withoutVerdict(
                       null,
                       List.of(),
                       List.of(red),

@@ -30,7 +30,12 @@ class FineTuneButtonTest {
       master.on(
           "/api/v1/datasets/id/defaults",
           new DatasetDefaultsView(
-              "id", List.of(), null, new ExpectedTimes(1, Map.of(), Map.of("minilm", 240L))));
+              "id",
+              List.of(),
+              null,
+              new ExpectedTimes(1, Map.of(), Map.of("minilm", 240L), null),
+              null,
+              null));
       WindowThread.get(
           () -> {
             FineTuneButton button =

@@ -36,14 +36,14 @@ class PhotoResultTest {
     WindowThread.start();
     AssessedItem.Place place =
         new AssessedItem.Place("test", 3, ItemSample.picture("glass", SamplePhotos.png(1)));
-    AssessedItem mistake = new AssessedItem(place, "glass", "metal", 0.97, List.of());
+    AssessedItem mistake = new AssessedItem(place, "glass", "metal", 0.97, List.of(), null);
     Assessment assessment =
-        new Assessment(
+        Assessment.withoutVerdict(
             null,
             List.of(),
             List.of(
-                new ClassFigures("glass", 20, 18, 18, 1.0, 0.9),
-                new ClassFigures("metal", 20, 20, 22, 0.91, 1.0)),
+                new ClassFigures("glass", 20, 18, 18, 1.0, 0.9, null, null, null),
+                new ClassFigures("metal", 20, 20, 22, 0.91, 1.0, null, null, null)),
             null,
             List.of(),
             List.of(),

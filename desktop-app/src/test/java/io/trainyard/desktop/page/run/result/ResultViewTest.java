@@ -61,7 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ResultViewTest {
   private static final String MODEL = "/api/v1/models/a";
   private static final Estimate GOOD =
-      new Estimate("accuracy", 0.912, 0.861, 0.948, 0.2, 160, null, null);
+      Estimate.of("accuracy", 0.912, 0.861, 0.948, 0.2, 160, null, null);
 
   private final TestMaster master = new TestMaster();
   private final FakeWindow window = new FakeWindow();
@@ -92,7 +92,7 @@ class ResultViewTest {
 
   @Test
   void aModelNearChanceIsNoSuccess() throws Exception {
-    Estimate poor = new Estimate("accuracy", 0.55, 0.45, 0.64, 0.52, 100, null, null);
+    Estimate poor = Estimate.of("accuracy", 0.55, 0.45, 0.64, 0.52, 100, null, null);
     show(Language.ENGLISH, assessment(poor));
 
     assertThat(texts().get(0)).isEqualTo("Not clearly better than guessing");
@@ -165,7 +165,8 @@ class ResultViewTest {
 
   @Test
   void aCellOfAModelWithoutStoredAnswersShowsTestItems() throws Exception {
-    ItemSample row = new ItemSample("no", null, null, null, null, null, Map.of("town", "Ulm"));
+    var row =
+        new ItemSample("no", null, null, null, null, null, Map.of("town", "Ulm"), null, null, null);
     SampleList found = new SampleList("d", List.of(), List.of(row), List.of(7L));
     master.on(Route.MODEL_TEST_ITEMS.with("a"), found).on(Route.DATASET_SAMPLES.with("d"), found);
     show(Language.ENGLISH, assessment(GOOD));
@@ -193,7 +194,7 @@ class ResultViewTest {
     Assessment moved =
         assessment(
             Estimate.ofAccuracy(0.91, 0.85, 160, 160)
-                .withRare(new RareClass("yes", 0.9, 0.7, null)));
+                .withRare(new RareClass("yes", 0.9, 0.7, null, null)));
     master.onEach(MODEL, () -> model(stored.getAsBoolean() ? 0.3 : null));
     master.onEach(
         MODEL + "/assessment",
@@ -225,12 +226,11 @@ class ResultViewTest {
 
   @Test
   void plotsPredictedAgainstTrueNumbers() throws Exception {
-    Estimate error = new Estimate("error", 12_400, 11_000, 14_000, 41_000, 300, 15_000.0, 0.9);
-    List<NumberErrors.Point> points =
-        List.of(new NumberErrors.Point(1, 2), new NumberErrors.Point(9, 8));
+    Estimate error = Estimate.of("error", 12_400, 11_000, 14_000, 41_000, 300, 15_000.0, 0.9);
+    var points = List.of(new NumberErrors.Point(1, 2), new NumberErrors.Point(9, 8));
     show(
         Language.GERMAN,
-        new Assessment(
+        Assessment.withoutVerdict(
             error,
             List.of(),
             List.of(),
@@ -295,12 +295,12 @@ class ResultViewTest {
   }
 
   private static Assessment assessment(Estimate estimate) {
-    return new Assessment(
+    return Assessment.withoutVerdict(
         estimate,
         List.of(),
         List.of(
-            new ClassFigures("no", 100, 95, 104, 0.91, 0.95),
-            new ClassFigures("yes", 60, 51, 56, 0.91, 0.85)),
+            new ClassFigures("no", 100, 95, 104, 0.91, 0.95, null, null, null),
+            new ClassFigures("yes", 60, 51, 56, 0.91, 0.85, null, null, null)),
         new ThresholdCurve(
             "yes",
             "yes",

@@ -31,6 +31,7 @@ final class SampleResults {
         List.of(),
         null,
         threshold,
+        null,
         null);
   }
 

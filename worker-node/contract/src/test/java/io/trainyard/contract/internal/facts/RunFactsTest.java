@@ -228,20 +228,34 @@ class RunFactsTest {
         .mapToObj(
             i ->
                 i < 4
-                    ? new ComputerWork("pc" + i, 0.25, i == 0 ? null : saved, null, null)
+                    ? new ComputerWork("pc" + i, 0.25, i == 0 ? null : saved, null, null, null)
                     : new ComputerWork(
-                        "pc" + i, 0, null, 1.6, i == 4 ? "SLOW_LINK" : "ENOUGH_COMPUTERS"))
+                        "pc" + i, 0, null, 1.6, i == 4 ? "SLOW_LINK" : "ENOUGH_COMPUTERS", null))
         .toList();
   }
 
   private RunProgress runningOn(String... workers) {
     List<WorkerSpeed> speeds = Stream.of(workers).map(name -> new WorkerSpeed(name, 250)).toList();
-    return running(new RunWorkers(2, 0.06, speeds));
+    return running(RunWorkers.unlimited(2, 0.06, speeds));
   }
 
   private RunProgress running(RunWorkers workers) {
     RunProgress progress =
-        new RunProgress("r", 1, RunProgress.Phase.TRAINING, 1, 2, 3, 4000, null, 1500.0, workers);
+        new RunProgress(
+            "r",
+            1,
+            RunProgress.Phase.TRAINING,
+            1,
+            2,
+            3,
+            4000,
+            null,
+            1500.0,
+            workers,
+            null,
+            null,
+            null,
+            null);
     run.put("state", "RUNNING").putPOJO("progress", progress).remove("result");
     return progress;
   }

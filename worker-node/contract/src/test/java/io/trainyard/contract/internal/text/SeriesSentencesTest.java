@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class SeriesSentencesTest {
-  private static final ForecastSpan SPAN = new ForecastSpan(14, "day", "week", 16);
+  private static final ForecastSpan SPAN = new ForecastSpan(14, "day", "week", 16, null);
   private static final SeriesScore NORTH =
       new SeriesScore(
           "north", 121.4, 180.2, 0.0912, new PredictedNumber(18_634.2, 17_211.5, 20_056.9));
@@ -36,7 +36,11 @@ class SeriesSentencesTest {
 
   @Test
   void aVerdictOfTheReleasedVersionKeepsItsWords() {
-    assertThat(new Estimate("error", 41, 35, 48, 63, 224, null, null, SPAN).sentence())
+    assertThat(
+            new Estimate(
+                    "error", 41, 35, 48, 63, 224, null, null, SPAN, null, null, null, null, null,
+                    null, null)
+                .sentence())
         .isEqualTo(
             "Expect to be off by about 41 (35 to 48) over the next 14 days. Repeating last week is off by 63.");
   }

@@ -71,7 +71,7 @@ public final class Holidays {
     }
     return name.equalsIgnoreCase(NO_HOLIDAY)
         ? Optional.empty()
-        : Optional.of(new PublicHolidays.Name(name));
+        : Optional.of(PublicHolidays.Name.of(name));
   }
 
   /** The English names of the country's regions, by their codes. */

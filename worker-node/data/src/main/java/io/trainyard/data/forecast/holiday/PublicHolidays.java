@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** The public holidays of a country or one of its regions. Thread-safe. */
 final class PublicHolidays {
   /** All days off that stand in for a holiday on a weekend count as the same one. */
-  private static final Name SUBSTITUTE = new Name("Substitute day");
+  private static final Name SUBSTITUTE = Name.of("Substitute day");
 
   private static final Map<String, PublicHolidays> LOADED = new ConcurrentHashMap<>();
 
@@ -37,8 +37,8 @@ final class PublicHolidays {
 
   /** The key is the same in every year; the text is English. */
   record Name(String key, String text) {
-    Name(String text) {
-      this(text, text);
+    static Name of(String text) {
+      return new Name(text, text);
     }
   }
 
@@ -83,7 +83,7 @@ final class PublicHolidays {
     String[] parts = line.split("=", 2);
     for (String text : parts[1].split(" ", -1)) {
       LocalDate date = LocalDate.parse(text);
-      years.computeIfAbsent(date.getYear(), year -> new HashMap<>()).put(date, new Name(parts[0]));
+      years.computeIfAbsent(date.getYear(), year -> new HashMap<>()).put(date, Name.of(parts[0]));
     }
   }
 

@@ -37,7 +37,8 @@ public record InkPlacement(PictureStyle style, ItemShape shape, boolean insists)
     Invert used = invert == Invert.AUTO && shape.pictureChannels() > 1 ? Invert.NO : invert;
     Optional<FoundInk> found = new InkFinder(style.ink()).find(picture.pixels(), used);
     if (found.isEmpty() && insists) {
-      PictureUse use = new PictureUse(picture.width(), picture.height(), used == Invert.YES, true);
+      PictureUse use =
+          new PictureUse(picture.width(), picture.height(), used == Invert.YES, true, null, null);
       return Optional.of(new PredictionItem(InkPainter.blank(style, shape), use));
     }
     return found.map(ink -> item(picture, ink));
@@ -59,7 +60,7 @@ public record InkPlacement(PictureStyle style, ItemShape shape, boolean insists)
         shape.pictureChannels() == 1
             ? painter.grey(small, target(style.ink().contrast(), found.contrast() / WHITE))
             : painter.coloured(small, found, picture.pixels(), inverted);
-    PictureUse use = new PictureUse(picture.width(), picture.height(), inverted, true);
+    PictureUse use = new PictureUse(picture.width(), picture.height(), inverted, true, null, null);
     return new PredictionItem(item, use.with(found.cleaned(), widened.isPresent()));
   }
 

@@ -104,7 +104,7 @@ public final class RowLabels {
                 String value =
                     labels.isNumber() ? Double.toString(labels.value(row.cell(label))) : name;
                 SplitAndClass place =
-                    new SplitAndClass(test ? Split.TEST : splitOf(row), Optional.of(value));
+                    SplitAndClass.of(test ? Split.TEST : splitOf(row), Optional.of(value));
                 visitor.visit(row, place, new ItemOrigin(file, row.line(), List.of()));
               } else {
                 faults.add(

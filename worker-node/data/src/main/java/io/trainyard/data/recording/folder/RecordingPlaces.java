@@ -46,7 +46,7 @@ final class RecordingPlaces {
             .filter(candidate -> !candidate.isEmpty() && ClassNumbering.isValidName(candidate))
             .filter(candidate -> known.isEmpty() || known.contains(candidate))
             .findFirst();
-    return new SensorArchive.Place(new SplitAndClass(place.split(), Optional.empty()), name);
+    return new SensorArchive.Place(SplitAndClass.of(place.split(), Optional.empty()), name);
   }
 
   /** A file with only a number, such as Gyroscope(1).csv, takes the name of its folder. */

@@ -198,7 +198,7 @@ public final class TableArchive implements Closeable {
     try {
       for (Entry table : tables) {
         unpacker.unpack(zip, table.entry(), copy);
-        visitor.accept(new DatasetFile(copy, Words.safe(table.path().whole())), placeOf(table));
+        visitor.accept(DatasetFile.of(copy, Words.safe(table.path().whole())), placeOf(table));
       }
     } finally {
       PatientFiles.delete(copy);
@@ -214,9 +214,7 @@ public final class TableArchive implements Closeable {
     boolean named =
         tables.size() <= Split.values().length
             && tables.stream().anyMatch(entry -> splitOf(entry).equals(Optional.of(place.split())));
-    return named
-        ? new SplitAndClass(splitOf(table).orElse(place.split()), Optional.empty())
-        : place;
+    return named ? SplitAndClass.of(splitOf(table).orElse(place.split()), Optional.empty()) : place;
   }
 
   private static Optional<Split> splitOf(Entry table) {

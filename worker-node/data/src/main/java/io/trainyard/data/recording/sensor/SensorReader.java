@@ -91,7 +91,7 @@ public final class SensorReader implements SensorArchive.Visitor {
     SplitAndClass folders = place.ofFolders();
     return labelled || context.model() != null || place.classInName().isEmpty()
         ? context.in(folders, true)
-        : context.in(new SplitAndClass(folders.split(), Optional.of("")), true);
+        : context.in(SplitAndClass.of(folders.split(), Optional.of("")), true);
   }
 
   private void read(Sensor sensor, DatasetFile file, Place place, JoinedRecording recording)

@@ -131,7 +131,7 @@ public final class ColumnDetection {
       NumericColumnFormat syntax) {
     return trained.isDate() && trained != syntax
         ? ColumnWarnings.meaning(
-            new TableColumn(column, name, ColumnUse.DATE, syntax, null, List.of(), profile))
+            new TableColumn(column, name, ColumnUse.DATE, syntax, null, List.of(), profile, false))
         : List.of();
   }
 

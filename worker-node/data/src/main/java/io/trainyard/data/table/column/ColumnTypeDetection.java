@@ -39,10 +39,10 @@ record ColumnTypeDetection(boolean decimalComma, @Nullable Boolean dayFirst) {
       throw DatasetErrors.invalidOption(
           "columnUses", "Column " + name + " has no values for the use " + asked + ".");
     }
-    TableColumn column = new TableColumn(index, name, use, syntax, null, List.of(), profile);
+    TableColumn column = new TableColumn(index, name, use, syntax, null, List.of(), profile, false);
     return asked == null && use == ColumnUse.NUMBER
         ? new TableColumn(
-            index, name, use, syntax, null, column.range().gapAndWildNumbers(), profile)
+            index, name, use, syntax, null, column.range().gapAndWildNumbers(), profile, false)
         : column;
   }
 

@@ -34,17 +34,6 @@ public record TableColumn(
     gapNumbers = List.copyOf(gapNumbers);
   }
 
-  TableColumn(
-      int index,
-      String name,
-      ColumnUse use,
-      @Nullable NumericColumnFormat syntax,
-      @Nullable String reason,
-      List<Double> gapNumbers,
-      ColumnProfile profile) {
-    this(index, name, use, syntax, reason, gapNumbers, profile, /* text= */ false);
-  }
-
   public static TableColumn labelAmong(List<TableColumn> columns) {
     return columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
   }
@@ -54,7 +43,8 @@ public record TableColumn(
   }
 
   public TableColumn leftOut(@Nullable String why) {
-    return new TableColumn(index, name, ColumnUse.LEFT_OUT, syntax, why, gapNumbers, profile);
+    return new TableColumn(
+        index, name, ColumnUse.LEFT_OUT, syntax, why, gapNumbers, profile, false);
   }
 
   /** Returns the column as a number, if it was left out although its numbers differ. */
@@ -72,12 +62,13 @@ public record TableColumn(
             syntax,
             reason + " It is used because there is no other column.",
             gapNumbers,
-            profile)
+            profile,
+            false)
         : this;
   }
 
   public TableColumn asCategory() {
-    return new TableColumn(index, name, ColumnUse.CATEGORY, null, null, List.of(), profile);
+    return new TableColumn(index, name, ColumnUse.CATEGORY, null, null, List.of(), profile, false);
   }
 
   TableColumn asText() {
@@ -90,13 +81,13 @@ public record TableColumn(
   }
 
   TableColumn asClass() {
-    return new TableColumn(index, name, ColumnUse.CLASS, null, null, List.of(), profile);
+    return new TableColumn(index, name, ColumnUse.CLASS, null, null, List.of(), profile, false);
   }
 
   /** A column of numbers as the label, even if they are all the same. */
   public TableColumn asNumberLabel() {
     return new TableColumn(
-        index, name, ColumnUse.CLASS, syntax, null, range().gapNumbers(), profile);
+        index, name, ColumnUse.CLASS, syntax, null, range().gapNumbers(), profile, false);
   }
 
   public boolean isNumberLabel() {

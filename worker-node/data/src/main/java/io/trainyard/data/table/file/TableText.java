@@ -77,7 +77,7 @@ public final class TableText implements Closeable {
 
   private static TableText of(DatasetFile file, ConvertedFile converted) throws IOException {
     if (converted.origin() == Origin.TEXT) {
-      OtherFormat.refuse(new DatasetFile(converted.path(), file.name()));
+      OtherFormat.refuse(DatasetFile.of(converted.path(), file.name()));
     }
     return new TableText(
         file.name(), converted, TextEncoding.detect(file.name(), converted.path()));

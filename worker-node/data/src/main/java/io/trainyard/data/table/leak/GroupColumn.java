@@ -112,7 +112,7 @@ record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWar
             .filter(RepeatedIds::mayHaveIds)
             .sorted(Comparator.comparing(column -> IdName.of(column.name())))
             .limit(MAX_CANDIDATES)
-            .map(column -> new Candidate(column, table))
+            .map(column -> Candidate.of(column, table))
             .toList();
     if (!candidates.isEmpty()) {
       table.rows().forEach(row -> add(row, table.label().applyAsDouble(row), candidates));
@@ -128,8 +128,8 @@ record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWar
   }
 
   private record Candidate(TableColumn column, RepeatedIds ids) {
-    Candidate(TableColumn column, TableScan table) {
-      this(
+    static Candidate of(TableColumn column, TableScan table) {
+      return new Candidate(
           column,
           new RepeatedIds(
               column.name(),

@@ -86,7 +86,7 @@ public final class TableItemPreparer implements ItemPreparer {
 
   private static PreparedItem finish(
       PredictionRowPreparer rows, PredictionRowPreparer.Encoded row) {
-    return new PreparedItem(rows.finish(row), null, row.sentences());
+    return new PreparedItem(rows.finish(row), null, row.sentences(), null);
   }
 
   @Override

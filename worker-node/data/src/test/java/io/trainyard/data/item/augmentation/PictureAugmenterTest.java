@@ -273,7 +273,7 @@ class PictureAugmenterTest {
   private static Chunk chunk(ItemShape shape, byte[] item) {
     byte[] raw = new byte[Character.BYTES + item.length];
     System.arraycopy(item, 0, raw, Character.BYTES, item.length);
-    return new ChunkCodec(shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
+    return ChunkCodec.of(shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(2))
         .unpack(raw);
   }
 

@@ -70,8 +70,7 @@ class LabelSkewTest {
   private static boolean isSkewed(int items, int partSize, IntToDoubleFunction label)
       throws IOException {
     ChunkCodec codec =
-        new ChunkCodec(
-            ItemShape.of(1), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.Floats(1));
+        ChunkCodec.of(ItemShape.of(1), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.Floats(1));
     ByteBuffer raw = ByteBuffer.allocate(items * (Double.BYTES + 1));
     for (int index = 0; index < items; index++) {
       raw.putDouble(label.applyAsDouble(index)).put((byte) 0);

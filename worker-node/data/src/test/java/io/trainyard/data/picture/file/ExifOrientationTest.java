@@ -43,7 +43,7 @@ class ExifOrientationTest {
 
       RgbPixels pixels =
           PictureDecoder.decode(
-                  file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole)
+                  file, PicturePreparation.of(Fit.PAD), HeaderCheck.NONE, whole -> whole)
               .pixels();
 
       assertThat(pixels.rows() * pixels.columns()).as("case %d", i).isEqualTo(6);

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HeifPicturesTest {
-  private static final PicturePreparation PAD = new PicturePreparation(Fit.PAD);
+  private static final PicturePreparation PAD = PicturePreparation.of(Fit.PAD);
 
   @TempDir Path folder;
 
@@ -121,7 +121,7 @@ class HeifPicturesTest {
     zip.add("b/cut.HEIC", Arrays.copyOf(heic, heic.length - 40));
     zip.add("b/1.HEIC", PictureArchiveBuilder.jpeg(PictureArchiveBuilder.plain(27, 45, Color.RED)));
     zip.add("b/2.avif", sample("turnedAvif"));
-    DatasetFile file = new DatasetFile(Files.write(folder.resolve("a.zip"), zip.zip()), "a.zip");
+    DatasetFile file = DatasetFile.of(Files.write(folder.resolve("a.zip"), zip.zip()), "a.zip");
 
     try (ParsedDataset dataset =
         new PictureFolderReader()

@@ -78,6 +78,6 @@ class PhoneJpegTest {
 
   private static DecodedPicture decode(byte[] file) throws UnreadablePictureException {
     return PictureDecoder.decode(
-        file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole);
+        file, PicturePreparation.of(Fit.PAD), HeaderCheck.NONE, whole -> whole);
   }
 }

@@ -131,7 +131,7 @@ class PictureDecoderTest {
     DecodedPicture turned = decode(jpeg);
     DecodedPicture stored =
         PictureDecoder.decode(
-            jpeg, new PicturePreparation(Fit.STRETCH), HeaderCheck.NONE, whole -> whole);
+            jpeg, PicturePreparation.of(Fit.STRETCH), HeaderCheck.NONE, whole -> whole);
 
     assertThat(colours(turned.pixels())).isEqualTo(expected);
     assertThat(turned.width()).isEqualTo(turned.pixels().columns());
@@ -156,7 +156,7 @@ class PictureDecoderTest {
 
   private static DecodedPicture decode(byte[] file) throws UnreadablePictureException {
     return PictureDecoder.decode(
-        file, new PicturePreparation(Fit.DRAWING), HeaderCheck.NONE, whole -> whole);
+        file, PicturePreparation.of(Fit.DRAWING), HeaderCheck.NONE, whole -> whole);
   }
 
   private static ChannelPixels grey(DecodedPicture picture) {

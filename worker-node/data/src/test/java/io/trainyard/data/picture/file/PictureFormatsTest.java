@@ -67,7 +67,7 @@ class PictureFormatsTest {
   private static void assertQuarters(byte[] file, int[][] colours) throws Exception {
     RgbPixels pixels =
         PictureDecoder.decode(
-                file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole)
+                file, PicturePreparation.of(Fit.PAD), HeaderCheck.NONE, whole -> whole)
             .pixels();
 
     assertThat(pixels.columns()).isEqualTo(16);
@@ -92,7 +92,7 @@ class PictureFormatsTest {
     assertThat(
             PictureDecoder.decode(
                     Arrays.copyOf(jpeg, jpeg.length - 2),
-                    new PicturePreparation(Fit.PAD),
+                    PicturePreparation.of(Fit.PAD),
                     HeaderCheck.NONE,
                     whole -> whole)
                 .width())
@@ -119,7 +119,7 @@ class PictureFormatsTest {
     assertThatThrownBy(
             () ->
                 PictureDecoder.decode(
-                    file, new PicturePreparation(Fit.PAD), HeaderCheck.NONE, whole -> whole))
+                    file, PicturePreparation.of(Fit.PAD), HeaderCheck.NONE, whole -> whole))
         .isInstanceOf(UnreadablePictureException.class)
         .hasMessage(words);
   }

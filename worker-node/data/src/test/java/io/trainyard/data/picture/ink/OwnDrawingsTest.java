@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OwnDrawingsTest {
   private static final ItemShape DIGIT = ItemShape.of(28, 28);
   private static final PicturePreparation MNIST =
-      new PicturePreparation(PicturePreparation.Fit.DRAWING).with(KnownStyles.MNIST);
+      PicturePreparation.of(PicturePreparation.Fit.DRAWING).with(KnownStyles.MNIST);
 
   enum Scene {
     DIM_PAPER,
@@ -200,7 +200,7 @@ class OwnDrawingsTest {
   }
 
   private static PreparedItem prepared(Sketch sketch, Invert invert, Fit fit) {
-    return DataKinds.of(MNIST).preparer(DIGIT).prepare(new Item.Picture(sketch.png(), invert, fit));
+    return DataKinds.of(MNIST).preparer(DIGIT).prepare(Item.Picture.of(sketch.png(), invert, fit));
   }
 
   private static PredictionItem auto(Sketch sketch) {

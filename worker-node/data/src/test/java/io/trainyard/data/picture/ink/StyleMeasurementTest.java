@@ -96,7 +96,7 @@ class StyleMeasurementTest {
     for (Color paper : List.of(BLACK, WHITE)) {
       Sketch larger = stripedShirt(0, 2, paper);
       assertThat(trained.ask(larger).use())
-          .isEqualTo(new PictureUse(56, 56, paper.equals(WHITE), false));
+          .isEqualTo(new PictureUse(56, 56, paper.equals(WHITE), false, null, null));
       assertThat(trained.likeness(larger, own)).isGreaterThan(0.97);
     }
   }
@@ -219,7 +219,8 @@ class StyleMeasurementTest {
     Sketch drawing = new Sketch(300, 200, WHITE).draw(at(ZED, 80, 80, 60), BLACK, 6);
 
     assertThat(trained.preparation().style()).isNull();
-    assertThat(trained.ask(drawing).use()).isEqualTo(new PictureUse(300, 200, false, false));
+    assertThat(trained.ask(drawing).use())
+        .isEqualTo(new PictureUse(300, 200, false, false, null, null));
   }
 
   @Test
@@ -237,8 +238,7 @@ class StyleMeasurementTest {
 
     try (ParsedDataset dataset = IdxDatasetReader.read(files, folder, limits(), HoldOut.NONE)) {
       assertThat(StyleMeasurement.addTo(dataset, false).preparation())
-          .isEqualTo(
-              new PicturePreparation(PicturePreparation.Fit.DRAWING).with(KnownStyles.MNIST));
+          .isEqualTo(PicturePreparation.of(PicturePreparation.Fit.DRAWING).with(KnownStyles.MNIST));
     }
   }
 
@@ -261,7 +261,7 @@ class StyleMeasurementTest {
           (i < 6 || i > 9 ? "train/" : "test/") + (i % 2 == 0 ? "a/" : "b/") + i + ".png",
           own.get(i).png());
     }
-    DatasetFile zip = new DatasetFile(Files.write(folder.resolve("a.zip"), archive.zip()), "a.zip");
+    DatasetFile zip = DatasetFile.of(Files.write(folder.resolve("a.zip"), archive.zip()), "a.zip");
     Upload upload =
         new Upload(
             Upload.SentAs.ARCHIVE, zip, Optional.empty(), UploadOptions.NONE, folder, limits());

@@ -75,7 +75,7 @@ abstract class PictureRowsFixture {
   }
 
   DatasetFile file(byte[] content) throws IOException {
-    return new DatasetFile(Files.write(Files.createTempFile(folder, "given", ""), content), "data");
+    return DatasetFile.of(Files.write(Files.createTempFile(folder, "given", ""), content), "data");
   }
 
   DatasetFile file(String text) throws IOException {
@@ -119,7 +119,7 @@ abstract class PictureRowsFixture {
 
   /** Like a model of MNIST, it knows no columns. */
   static ItemPreparer plainPreparer() {
-    return new PictureData(new PicturePreparation(PicturePreparation.Fit.PAD))
+    return new PictureData(PicturePreparation.of(PicturePreparation.Fit.PAD))
         .preparer(ItemShape.of(SIDE, SIDE));
   }
 

@@ -204,7 +204,7 @@ class PixelTableTest extends PictureRowsFixture {
       ItemPreparer preparer = preparerOf(pictures);
       assertThat(row.size()).isLessThan(PIXELS);
       assertThat(pixels(preparer.prepare(new Item.Row(row)).strictly())).isEqualTo(spot);
-      assertThat(pixels(preparer.prepare(new Item.Values(new ArrayList<>(row.values())))))
+      assertThat(pixels(preparer.prepare(new Item.Values(new ArrayList<>(row.values()), 0))))
           .isEqualTo(spot);
       row.put("pixel120", null);
       assertThat(preparer.prepare(new Item.Row(row)).notes())

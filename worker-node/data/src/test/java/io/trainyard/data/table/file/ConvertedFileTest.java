@@ -31,7 +31,7 @@ class ConvertedFileTest {
   @TempDir Path folder;
 
   private DatasetFile file(String name, String text) throws IOException {
-    return new DatasetFile(Files.writeString(folder.resolve(name), text), name);
+    return DatasetFile.of(Files.writeString(folder.resolve(name), text), name);
   }
 
   private DatasetFile zip(Map<String, String> parts) throws IOException {
@@ -42,7 +42,7 @@ class ConvertedFileTest {
         zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
       }
     }
-    return new DatasetFile(path, "book");
+    return DatasetFile.of(path, "book");
   }
 
   private String text(DatasetFile file) throws IOException {

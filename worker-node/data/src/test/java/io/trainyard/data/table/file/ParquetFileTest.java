@@ -48,7 +48,7 @@ class ParquetFileTest {
   }
 
   private String text(byte[] bytes) throws IOException {
-    DatasetFile file = new DatasetFile(Files.write(folder.resolve("a"), bytes), "a");
+    DatasetFile file = DatasetFile.of(Files.write(folder.resolve("a"), bytes), "a");
     try (ConvertedFile converted = ConvertedFile.of(file, folder)) {
       return converted.temporary() ? Files.readString(converted.path()) : "unchanged";
     }
@@ -75,7 +75,7 @@ class ParquetFileTest {
             .bytes();
 
     try (TableText text =
-        TableText.open(new DatasetFile(Files.write(folder.resolve("a"), bytes), "a"), folder)) {
+        TableText.open(DatasetFile.of(Files.write(folder.resolve("a"), bytes), "a"), folder)) {
       assertThat(text.head()).isEqualTo("size\n0\n\n0\n");
       assertThat(text.warnings())
           .containsExactly("Columns with lists, maps or binary data were left out: tags, photo.");

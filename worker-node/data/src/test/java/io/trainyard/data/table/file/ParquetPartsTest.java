@@ -50,7 +50,7 @@ class ParquetPartsTest {
         out.write(file.getValue());
       }
     }
-    return new DatasetFile(zip, "t");
+    return DatasetFile.of(zip, "t");
   }
 
   private DatasetFile zipOf(String paths) throws IOException {

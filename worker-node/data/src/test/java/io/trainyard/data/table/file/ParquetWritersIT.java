@@ -38,7 +38,7 @@ class ParquetWritersIT {
     assertThat(files).hasSize(35);
     assertCells(files.get(0), rows(files.get(0)));
     for (Path file : files) {
-      try (ConvertedFile converted = ConvertedFile.of(new DatasetFile(file, "a"), folder)) {
+      try (ConvertedFile converted = ConvertedFile.of(DatasetFile.of(file, "a"), folder)) {
         assertCells(file, rows(converted));
         assertThat(converted.unreadColumns())
             .as("%s", file)
@@ -71,7 +71,7 @@ class ParquetWritersIT {
   void readsThePageOf75MegabytesThatDuckDbWritesForReviews() throws Exception {
     Path file = WrittenTables.write("reviews", folder).get(0);
 
-    try (TableText text = TableText.open(new DatasetFile(file, "a"), folder);
+    try (TableText text = TableText.open(DatasetFile.of(file, "a"), folder);
         BufferedReader lines = new BufferedReader(text.reader())) {
       assertThat(lines.readLine()).isEqualTo("review");
       for (int i = 0; i < 55_000; i++) {
@@ -102,7 +102,7 @@ class ParquetWritersIT {
 
   private List<Map<String, String>> rows(Path file) throws IOException {
     List<Map<String, String>> rows = new ArrayList<>();
-    try (TableRows table = TableRows.openWith(new DatasetFile(file, "a"), folder, null)) {
+    try (TableRows table = TableRows.openWith(DatasetFile.of(file, "a"), folder, null)) {
       for (Optional<Map<String, String>> row = table.next(); row.isPresent(); row = table.next()) {
         rows.add(row.get());
       }

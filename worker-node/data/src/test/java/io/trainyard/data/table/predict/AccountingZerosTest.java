@@ -183,9 +183,19 @@ class AccountingZerosTest {
             10,
             List.of(),
             "$50",
-            List.of(DerivedInput.GAP));
+            List.of(DerivedInput.GAP),
+            null);
     TablePreparation table =
-        new TablePreparation(List.of(stored), List.of("cost", "kind"), true, "kind");
+        new TablePreparation(
+            List.of(stored),
+            List.of("cost", "kind"),
+            true,
+            "kind",
+            null,
+            List.of(),
+            null,
+            null,
+            null);
 
     assertThat(predicted(table, "$-"))
         .isEqualTo(predicted(table, ""))

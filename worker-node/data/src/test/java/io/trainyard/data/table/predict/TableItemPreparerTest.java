@@ -23,10 +23,13 @@ class TableItemPreparerTest {
               true,
               "stars",
               ",",
-              List.of(new TextColumn("review", "Fine.", false, 256, 40))));
+              List.of(new TextColumn("review", "Fine.", false, 256, 40)),
+              null,
+              null,
+              null));
 
   private static Item file(byte[] content) {
-    return new Item.Picture(content, Invert.AUTO, Fit.AUTO);
+    return Item.Picture.of(content, Invert.AUTO, Fit.AUTO);
   }
 
   @Test
@@ -37,7 +40,7 @@ class TableItemPreparerTest {
     assertThat(row.numbers()).containsExactly((float) StrictMath.log(9.0 / 41));
     for (Item same :
         List.of(
-            new Item.Values(List.of("Zu spät")),
+            new Item.Values(List.of("Zu spät"), 0),
             file("Zu spät\r\n".getBytes(StandardCharsets.UTF_16)))) {
       preparer.checkKind(same.getClass());
       assertThat(preparer.prepare(same).content()).usingRecursiveComparison().isEqualTo(row);

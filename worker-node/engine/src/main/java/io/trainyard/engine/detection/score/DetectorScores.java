@@ -62,7 +62,7 @@ public final class DetectorScores {
             sum(MatchedPicture::invented),
             recall.low(),
             recall.high());
-    return new Estimate(
+    return Estimate.of(
             ScoreMetric.ACCURACY.word(),
             PrecisionRecallCurve.mean(curves, picture -> 1).orElseThrow(),
             map50.low(),

@@ -122,7 +122,8 @@ public record TreeBlend(
       for (int item = 0; item < batch.items(); item++) {
         float[] own = Arrays.copyOfRange(all, item * outputs, (item + 1) * outputs);
         ofNetworks.add(
-            new HeldOutPrediction(Split.TEST, first + item, batch.labelOf(item), own, fold));
+            new HeldOutPrediction(
+                Split.TEST, first + item, batch.labelOf(item), own, fold, List.of()));
       }
     }
     return addTreePredictions(ofNetworks, first, batch, fold -> weights.get(fold).stage()).stream()

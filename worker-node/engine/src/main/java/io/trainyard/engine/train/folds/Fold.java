@@ -116,7 +116,7 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
               float[] prediction =
                   Arrays.copyOfRange(predictions, i * outputSize, (i + 1) * outputSize);
               return new HeldOutPrediction(
-                  item.split(), item.index(), item.label(), prediction, number);
+                  item.split(), item.index(), item.label(), prediction, number, List.of());
             })
         .toList();
   }

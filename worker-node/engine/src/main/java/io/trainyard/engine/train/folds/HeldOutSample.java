@@ -39,7 +39,7 @@ public record HeldOutSample(double fraction) {
       for (int item = 0; item < batch.items(); item++) {
         if (contains(first + item)) {
           float[] prediction = target.prediction(batchOutputs, item);
-          kept.add(new HeldOutPrediction(split, first + item, batch.labelOf(item), prediction));
+          kept.add(HeldOutPrediction.of(split, first + item, batch.labelOf(item), prediction));
         }
       }
     };

@@ -40,7 +40,7 @@ record SimulatedDetector(Random random, int classes, int mostObjects, int grid) 
     double[] label =
         new PictureBoxes(BoundingBox.WHOLE, objects, List.of())
             .toLabel(PictureBoxes.valuesFor(objects.size()));
-    return new HeldOutPrediction(split, index, label, ClassBox.toOutputs(boxes));
+    return HeldOutPrediction.of(split, index, label, ClassBox.toOutputs(boxes));
   }
 
   private HeldOutPrediction picture(int index) {

@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClassicalForecastersTest {
-  private static final TimeStep HOURS = new TimeStep(TimeStep.Unit.SECOND, 3600, 0, 1);
-  private static final TimeStep DAYS = new TimeStep(TimeStep.Unit.DAY, 1, 0, 1);
-  private static final TimeStep WEEKS = new TimeStep(TimeStep.Unit.DAY, 7, 0, 1);
-  private static final TimeStep MONTHS = new TimeStep(TimeStep.Unit.MONTH, 1, 0, 1);
-  private static final TimeStep YEARS = new TimeStep(TimeStep.Unit.YEAR, 1, 0, 1);
+  private static final TimeStep HOURS = TimeStep.of(TimeStep.Unit.SECOND, 3600, 0, 1);
+  private static final TimeStep DAYS = TimeStep.of(TimeStep.Unit.DAY, 1, 0, 1);
+  private static final TimeStep WEEKS = TimeStep.of(TimeStep.Unit.DAY, 7, 0, 1);
+  private static final TimeStep MONTHS = TimeStep.of(TimeStep.Unit.MONTH, 1, 0, 1);
+  private static final TimeStep YEARS = TimeStep.of(TimeStep.Unit.YEAR, 1, 0, 1);
 
   private final Random random = new Random(1);
 

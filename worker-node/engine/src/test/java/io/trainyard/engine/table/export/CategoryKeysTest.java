@@ -10,7 +10,8 @@ class CategoryKeysTest {
   @Test
   void spellingsThatLookTheSameHaveTheIndexOfTheirValue() {
     List<String> values = List.of("North", "Old Town", "M\u00FChle");
-    CategoryKeys keys = CategoryKeys.of(new CategoryInput("shop", values, "North", List.of(), ""));
+    CategoryKeys keys =
+        CategoryKeys.of(new CategoryInput("shop", values, "North", List.of(), "", List.of(), null));
 
     assertThat(List.of("Old\u00A0Town", "Mu\u0308hle"))
         .map(cell -> keys.indices()[keys.keys().indexOf(cell)])

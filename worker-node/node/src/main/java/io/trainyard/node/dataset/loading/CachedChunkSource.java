@@ -51,7 +51,7 @@ public final class CachedChunkSource implements ChunkSource {
   }
 
   public static ChunkCodec codecOf(DatasetManifest manifest) {
-    return new ChunkCodec(
+    return ChunkCodec.of(
         new ItemShape(manifest.itemShape()),
         manifest.numberFormat(),
         TextSlots.of(manifest.preparation()),

@@ -16,8 +16,8 @@ public record StagingConfig(Path folder, long minFreeBytes, FreeSpace freeSpace)
     long freeBytes(Path folder) throws IOException;
   }
 
-  public StagingConfig(Path folder, long minFreeBytes) {
+  public static StagingConfig of(Path folder, long minFreeBytes) {
     // FileStore needs a mount point, which does not exist after a chroot.
-    this(folder, minFreeBytes, of -> of.toFile().getUsableSpace());
+    return new StagingConfig(folder, minFreeBytes, of -> of.toFile().getUsableSpace());
   }
 }

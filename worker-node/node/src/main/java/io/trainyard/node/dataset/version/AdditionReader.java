@@ -139,7 +139,7 @@ final class AdditionReader {
     FileItems sink = new FileItems(file, wanted);
     notes.addAll(
         preparer.read(
-            new DatasetFile(file.path(), sink.name),
+            DatasetFile.of(file.path(), sink.name),
             Files.createTempDirectory(scratch, "file"),
             manifest.labels(),
             sink));

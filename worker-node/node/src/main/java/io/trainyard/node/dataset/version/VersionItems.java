@@ -103,7 +103,7 @@ public final class VersionItems {
     FoldBasis basis = Objects.requireNonNull(basis());
     return basis.groups().isEmpty()
         ? new int[0]
-        : new IntPages(basis.groups(), basis.items(), blobs).all();
+        : IntPages.of(basis.groups(), basis.items(), blobs).all();
   }
 
   private int[] list(String name, List<String> pages, long limit) {

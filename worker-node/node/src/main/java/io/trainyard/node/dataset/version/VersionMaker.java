@@ -102,7 +102,7 @@ public record VersionMaker(
       VersionLayout layout = new VersionLayout(plan, added);
       ChangeRules.checkSize(layout.items());
       notes.addAll(notes(plan, added, layout));
-      VersionInfo info = new VersionInfo(parent.versionNumber() + 1, parent.id(), changes);
+      VersionInfo info = new VersionInfo(parent.versionNumber() + 1, parent.id(), changes, null);
       PackedDataset packed =
           new VersionPacker(plan, added, layout, writer)
               .pack(info, layout.preparation(notes), scratch);

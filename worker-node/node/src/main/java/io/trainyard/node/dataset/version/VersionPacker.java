@@ -54,7 +54,7 @@ record VersionPacker(
     DatasetManifest before = plan.parent().manifest();
     SplitPacker packer =
         new SplitPacker(
-            new ChunkCodec(
+            ChunkCodec.of(
                 layout.itemShape(),
                 before.numberFormat(),
                 TextSlots.of(before.preparation()),
@@ -89,7 +89,8 @@ record VersionPacker(
             origins,
             before.labelFloats() == null ? null : layout.labelCodec().values(),
             before.testDrawn(),
-            version),
+            version,
+            null),
         records);
   }
 

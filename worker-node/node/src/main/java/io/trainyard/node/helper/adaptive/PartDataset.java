@@ -24,9 +24,6 @@ public record PartDataset(
     Network.Factory networks,
     Optional<Function<Network, Predictor>> predictor,
     Runnable close) {
-  public PartDataset(NetworkLayout layout, long items, PartStore store, Runnable close) {
-    this(layout, items, store, Network::initialise, Optional.empty(), close);
-  }
 
   /** Predicts items with the network's current parameters. */
   @FunctionalInterface

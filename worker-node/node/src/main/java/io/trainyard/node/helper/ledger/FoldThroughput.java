@@ -54,7 +54,7 @@ public final class FoldThroughput {
         job ->
             itemsPerSecond.merge(
                 job.worker(), job.items() * NANOS_PER_SECOND / nanos, Double::sum));
-    return new RunWorkers(
+    return RunWorkers.unlimited(
         itemsPerSecond.size(),
         latest.stream().mapToLong(Job::exchangeNanos).sum() / nanos,
         itemsPerSecond.entrySet().stream()

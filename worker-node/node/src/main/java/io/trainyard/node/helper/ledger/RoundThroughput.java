@@ -40,7 +40,7 @@ public final class RoundThroughput {
     itemsByWorker.forEach(
         (worker, items) -> speeds.add(new WorkerSpeed(worker, items * NANOS_PER_SECOND / nanos)));
     RunWorkers report =
-        new RunWorkers(
+        RunWorkers.unlimited(
             times.round().shardCount(), (double) exchangeNanos / nanos, List.copyOf(speeds));
     itemsByWorker.clear();
     nanos = 0;

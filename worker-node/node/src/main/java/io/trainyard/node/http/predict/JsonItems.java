@@ -152,7 +152,7 @@ final class JsonItems implements ItemReader, AutoCloseable {
     String text = element.textValue();
     // Browsers put the media type in front: data:image/png;base64,
     String base64 = text.startsWith("data:") ? text.substring(text.indexOf(',') + 1) : text;
-    return new Item.Picture(decode(base64), query.invert(), query.fit());
+    return Item.Picture.of(decode(base64), query.invert(), query.fit());
   }
 
   private static byte[] decode(String base64) {

@@ -42,7 +42,7 @@ public record DatasetRoutes(Datasets datasets) {
             Route.DATASET_VERSIONS,
             executors.shortCalls(),
             request ->
-                new DatasetList(datasets.versionsWithAllowedChanges(ref(request)), List.of()))
+                new DatasetList(datasets.versionsWithAllowedChanges(ref(request)), List.of(), null))
         .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
   }
 

@@ -67,7 +67,7 @@ public record SingleItemPredictRoutes(Predictor predictor) {
     Invert invert = request.enumParameter("invert", Invert.class).orElse(Invert.AUTO);
     Fit fit = request.enumParameter("fit", Fit.class).orElse(Fit.AUTO);
     return PICTURE_TYPES.contains(request.mediaType()) && request.bytes().length > 0
-        ? new Item.Picture(request.bytes(), invert, fit)
+        ? Item.Picture.of(request.bytes(), invert, fit)
         : JsonItem.of(request.json(ItemRequest.class), request.bytes());
   }
 

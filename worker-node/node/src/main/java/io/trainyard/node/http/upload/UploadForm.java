@@ -39,7 +39,7 @@ record UploadForm(Map<UploadPartName, UploadedFile> files) {
       throw missingPart(NAME);
     }
     return new DatasetUpload(
-        name.strip(), new UploadForm(files).content(), UploadOptions.of(options));
+        name.strip(), new UploadForm(files).content(), UploadOptions.of(options), false, null);
   }
 
   /** Reads the file of an import form. Throws INVALID_REQUEST that names the wrong part. */

@@ -90,12 +90,13 @@ public final class AssessmentService implements Assessments {
   public RunChanges changes(String run) throws IOException {
     RunRegistry runs = registry.get();
     return new ChangeFinder(improvements)
-        .find(runs, new RunResolver(runs).find(run).orElseThrow(() -> RunErrors.notFound(run)));
+        .find(
+            runs, RunResolver.ofAllRuns(runs).find(run).orElseThrow(() -> RunErrors.notFound(run)));
   }
 
   @Override
   public Assessment assessment(String model, int limit, int offset) throws IOException {
-    Run run = new ModelResolver(registry.get()).runWithModel(model);
+    Run run = ModelResolver.ofAllRuns(registry.get()).runWithModel(model);
     Stored stored = stored(run);
     Double threshold = run.annotations().threshold();
     AssessedItemLoader loader = new AssessedItemLoader(items, stored.datasetId());
@@ -132,7 +133,7 @@ public final class AssessmentService implements Assessments {
     if (filter.model() == null) {
       return lister(dataset).page(filter, null, index -> HeldOutPredictions.NONE, page);
     }
-    Run run = new ModelResolver(registry.get()).runWithModel(filter.model());
+    Run run = ModelResolver.ofAllRuns(registry.get()).runWithModel(filter.model());
     if (!dataset.equals(run.datasetId())) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST,

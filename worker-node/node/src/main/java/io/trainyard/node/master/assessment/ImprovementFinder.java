@@ -39,7 +39,7 @@ public record ImprovementFinder(
   private static final int MAX_OTHER_RUNS = 5;
 
   Improvement find(RunRegistry registry, String model, @Nullable String since) throws IOException {
-    ModelResolver models = new ModelResolver(registry);
+    ModelResolver models = ModelResolver.ofAllRuns(registry);
     Run run = models.runWithModel(model);
     return withRelevance(
         find(registry, run, since == null ? null : models.runWithModel(since)), run);

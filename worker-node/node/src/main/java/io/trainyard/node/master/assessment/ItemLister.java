@@ -88,7 +88,7 @@ final class ItemLister {
               place.index(),
               place.item() != null
                   ? place.item()
-                  : new ItemSample(index.label(positions[i]), null, null),
+                  : ItemSample.of(index.label(positions[i]), null, null),
               answer.map(HeldOutPredictions.Answer::text).orElse(null),
               answer.map(HeldOutPredictions.Answer::probability).orElse(null),
               answer.filter(HeldOutPredictions.Answer::doubtful).isPresent(),

@@ -24,9 +24,6 @@ public interface DatasetReadiness {
 
   sealed interface Answer {
     record Ready(String datasetId, List<DatasetView> versions) implements Answer {
-      public Ready(String datasetId) {
-        this(datasetId, List.of());
-      }
 
       /** A name means the version that was the newest when the run was submitted. */
       public String idAt(Instant submitted) {

@@ -33,7 +33,7 @@ final class Answers {
     NoveltyDetector.Novelty judgement = given.judgement();
     ModelProvenance model = open.provenance();
     if (!IntStream.range(0, answer.length).allMatch(i -> Float.isFinite(answer[i]))) {
-      return new ItemPrediction(
+      return ItemPrediction.ofClass(
           name, List.of(), item.picture(), "Its numbers are too large for the model.");
     }
     Parts parts =

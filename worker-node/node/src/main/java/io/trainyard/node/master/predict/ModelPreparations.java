@@ -20,7 +20,7 @@ public record ModelPreparations(Function<String, DatasetManifest> manifests) {
 
   public Preparation of(ModelProvenance model) {
     if (model.preparation() == null && model.datasetId().equals(KnownStyles.MNIST_ID)) {
-      return new PicturePreparation(PicturePreparation.Fit.DRAWING).with(KnownStyles.MNIST);
+      return PicturePreparation.of(PicturePreparation.Fit.DRAWING).with(KnownStyles.MNIST);
     }
     Preparation known =
         model.preparation() == null && model.itemShape().size() == 1

@@ -61,6 +61,7 @@ record OpenModel(
         file.epoch(),
         file.iteration(),
         milliseconds,
-        wasCached);
+        wasCached,
+        List.of());
   }
 }

@@ -180,7 +180,7 @@ final class PredictionBatch implements ItemSink {
     PreparedItem item = entry.item();
     ItemPrediction prediction =
         item == null || answer == null
-            ? new ItemPrediction(entry.name(), List.of(), null, entry.error())
+            ? ItemPrediction.ofClass(entry.name(), List.of(), null, entry.error())
             : Answers.of(model, entry.name(), item, answer, top, options.threshold());
     return new Formatted(prediction, receiver.format(entry.cells(), prediction));
   }

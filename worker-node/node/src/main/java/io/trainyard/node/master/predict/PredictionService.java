@@ -94,7 +94,7 @@ public final class PredictionService implements Predictor {
         manifests,
         testData,
         nanoTime,
-        new RowOptions(false, DateOrder.AS_TRAINED));
+        new RowOptions(false, DateOrder.AS_TRAINED, null));
   }
 
   @Override
@@ -173,7 +173,7 @@ public final class PredictionService implements Predictor {
   @Override
   public ModelInputs inputs(String model) {
     OpenModel open = open(model);
-    return new ModelInputs(
+    return ModelInputs.of(
         open.file().run().id(),
         open.provenance().labels(),
         open.provenance().itemShape(),
@@ -259,7 +259,8 @@ public final class PredictionService implements Predictor {
 
   private OpenModel open(String model) {
     OpenModel open =
-        networks.open(() -> ModelFileReference.of(new ModelResolver(registry.get()).anyRun(model)));
+        networks.open(
+            () -> ModelFileReference.of(ModelResolver.ofAllRuns(registry.get()).anyRun(model)));
     if (rows.threshold() != null && !open.detectsObjects()) {
       throw DetectorRefusal.THRESHOLD_NEEDS_DETECTOR.exception();
     }

@@ -55,7 +55,7 @@ final class WholeTableAnswers implements WholeTablePredictor.PredictionSink {
     Path rows = scratch.resolve(ROWS);
     try {
       write(((Items.Listed) items).reader(), preparer, rows);
-      kind.predict(model, new DatasetFile(rows, ROWS), scratch, this);
+      kind.predict(model, DatasetFile.of(rows, ROWS), scratch, this);
       return notes;
     } finally {
       PatientFiles.delete(rows);

@@ -84,7 +84,7 @@ final class ScriptSession implements TrainingSession, Runnable {
     } catch (IOException | RuntimeException e) {
       LOG.warn("The script of run {} has failed", attempt.runId(), e);
       outcome =
-          new SessionOutcome.TemporaryFailure(new RunError(EndReasons.INTERNAL, describe(e)), 0);
+          new SessionOutcome.TemporaryFailure(RunError.of(EndReasons.INTERNAL, describe(e)), 0);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -237,7 +237,7 @@ final class ScriptSession implements TrainingSession, Runnable {
 
   @Override
   public RunProgress progress() {
-    return new RunProgress(
+    return RunProgress.ofOneWorker(
         attempt.runId(), attempt.attempt(), RunProgress.Phase.TRAINING, 0, 0, 0, 0, null, null);
   }
 

@@ -185,6 +185,12 @@ final class CheckpointSaver {
         epochEnded ? progress.validation().map(EvaluationResult::score).orElse(null) : null;
     int epoch = epochEnded ? progress.epochsDone() : progress.epochsDone() + 1;
     return new Checkpoint(
-        blobId, bytes, epoch, progress.iteration(), Score.accuracyOf(score), Score.errorOf(score));
+        blobId,
+        bytes,
+        epoch,
+        progress.iteration(),
+        Score.accuracyOf(score),
+        Score.errorOf(score),
+        null);
   }
 }

@@ -39,17 +39,17 @@ final class FailureClassifier {
 
   private static RunError errorOf(Throwable failure) {
     if (failure instanceof TrainyardException known) {
-      return new RunError(codeOf(known), known.problem().detail());
+      return RunError.of(codeOf(known), known.problem().detail());
     }
     if (failure instanceof IOException) {
-      return new RunError(EndReasons.OUTAGE, "The data cannot be read: " + failure.getMessage());
+      return RunError.of(EndReasons.OUTAGE, "The data cannot be read: " + failure.getMessage());
     }
     LOG.error("the attempt failed unexpectedly", failure);
     return failure instanceof OutOfMemoryError
-        ? new RunError(
+        ? RunError.of(
             EndReasons.OUT_OF_MEMORY,
             "The run needs more memory than the worker may use; a smaller batch size may help.")
-        : new RunError(EndReasons.INTERNAL, "The attempt failed unexpectedly: " + failure);
+        : RunError.of(EndReasons.INTERNAL, "The attempt failed unexpectedly: " + failure);
   }
 
   private static String codeOf(TrainyardException failure) {

@@ -149,7 +149,9 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         Score.errorOf(finished.validationScore()),
         testErrors,
         /* estimate= */ null,
-        /* findings= */ List.of());
+        /* findings= */ List.of(),
+        null,
+        List.of());
   }
 
   private static PhaseTimes seconds(PhaseTimes times, double load, double test, double save) {

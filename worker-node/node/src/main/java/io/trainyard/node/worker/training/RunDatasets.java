@@ -182,7 +182,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
                 () ->
                     new IllegalStateException(
                         "the dataset does not fit into this worker's memory"));
-    return new HelperDataset(submitted.layout(), training);
+    return new HelperDataset(submitted.layout(), training, Network::initialise, () -> {});
   }
 
   /** A fine-tuning reads its items from a file, so its helpers fetch all of them first. */
@@ -194,7 +194,8 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     if (!submitted.hyperparameters().fineTunes()) {
       FetchedChunks parts =
           loaderFor(submitted).openParts(chunks(manifest, submitted.embedding()), partSize);
-      return new PartDataset(submitted.layout(), items, parts, parts::close);
+      return new PartDataset(
+          submitted.layout(), items, parts, Network::initialise, Optional.empty(), parts::close);
     }
     FineTuningData data = forFineTuning(submitted, manifest, keepAlive(stopped));
     return new PartDataset(

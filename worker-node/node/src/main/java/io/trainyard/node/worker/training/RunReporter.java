@@ -55,7 +55,7 @@ final class RunReporter {
   private long metricSequence;
   private int mostAdaptiveWorkers = 1;
   private Instant lastPointTime = Instant.MIN;
-  private RunWorkers workers = new RunWorkers(1, 0, List.of());
+  private RunWorkers workers = RunWorkers.unlimited(1, 0, List.of());
   private @Nullable RunWorkers unsentWorkers;
   private volatile RunProgress progress;
   private volatile @Nullable Score score;
@@ -74,7 +74,7 @@ final class RunReporter {
     this.nanoTime = nanoTime;
     int epochs = attemptSpec.spec().hyperparameters().epochs();
     this.progress =
-        new RunProgress(
+        RunProgress.ofOneWorker(
             attemptSpec.runId(),
             attemptSpec.attempt(),
             RunProgress.Phase.LOADING,
@@ -149,7 +149,8 @@ final class RunReporter {
                 : null,
             /* workerLimit= */ null,
             /* encoding= */ null,
-            Score.errorOf(score));
+            Score.errorOf(score),
+            null);
   }
 
   /** Adds what each computer has done to the progress. Only the training thread asks for it. */
@@ -229,7 +230,8 @@ final class RunReporter {
             unsentWorkers,
             new BigDecimal(report.learningRate(), RATE_DIGITS).doubleValue(),
             report.network(),
-            findings));
+            findings,
+            null));
     unsentWorkers = null;
   }
 

@@ -85,7 +85,7 @@ class DatasetLoaderIT {
                 Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
             new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
             dataset -> List.of(),
-            new StagingConfig(folder, 0),
+            StagingConfig.of(folder, 0),
             view -> {},
             Clock.systemUTC());
     Path images = IdxFixture.images(folder.resolve("images"), ITEMS, 1);
@@ -95,7 +95,9 @@ class DatasetLoaderIT {
             new DatasetUpload(
                 "set",
                 new DatasetUpload.Content.Idx(images, labels, null, null, ""),
-                UploadOptions.NONE))
+                UploadOptions.NONE,
+                false,
+                null))
         .id();
   }
 

@@ -116,7 +116,7 @@ class FetchedChunksTest {
         throw new IOException("no answer");
       }
       byte first = (byte) (2 * index + (split == Split.TEST ? 10 : 0));
-      return new ChunkCodec(
+      return ChunkCodec.of(
               ItemShape.of(1), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(20))
           .unpack(new byte[] {0, first, 0, 0, (byte) (first + 1), 0});
     }

@@ -63,7 +63,7 @@ class MnistIngestIT {
                   Optional.of(Path.of(where)), folder, List.of(), new Downloader(Map.of())),
               new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
               dataset -> List.of(),
-              new StagingConfig(folder, StagingConfig.DEFAULT_MIN_FREE_BYTES),
+              StagingConfig.of(folder, StagingConfig.DEFAULT_MIN_FREE_BYTES),
               view -> {},
               Clock.systemUTC());
 

@@ -67,7 +67,7 @@ class StreamedTrainingIT {
             new SyntheticDigitDataset(
                 new SyntheticDigits(24_000, 1), new SyntheticDigits(2_000, 2)),
             dataset -> List.of(),
-            new StagingConfig(folder, 0),
+            StagingConfig.of(folder, 0),
             view -> {},
             Clock.systemUTC());
     id = datasets.storeMnist(MnistSourceChoice.SYNTHETIC).id();

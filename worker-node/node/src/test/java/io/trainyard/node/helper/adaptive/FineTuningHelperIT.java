@@ -57,7 +57,10 @@ class FineTuningHelperIT {
           true,
           null,
           null,
-          List.of(new TextColumn("text", "", true, 4096, 80)));
+          List.of(new TextColumn("text", "", true, 4096, 80)),
+          null,
+          null,
+          null);
   private static final ModelProvenance MODEL =
       ModelProvenance.untrained(
           ModelType.MLP, "data", false, List.of(1), List.of("a", "b"), SETTINGS, TEXTS);
@@ -112,7 +115,7 @@ class FineTuningHelperIT {
             Network.fineTuning(encoder),
             Optional.empty(),
             () -> {});
-    RunSpec spec = new RunSpec(ModelType.MLP, "data", SETTINGS, null, List.of(), null);
+    RunSpec spec = RunSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), null);
     return new TaskExecutor(
         new RunToHelp("run", 1, spec, "data"), data, ITEMS, "helper", exchange, System::nanoTime);
   }
@@ -121,7 +124,7 @@ class FineTuningHelperIT {
     ByteBuffer bytes = ByteBuffer.allocate(6 * ITEMS);
     IntStream.range(0, ITEMS).forEach(item -> bytes.putChar((char) (item % 2)).putFloat(item));
     ChunkCodec codec =
-        new ChunkCodec(
+        ChunkCodec.of(
             ItemShape.of(1), NumberFormat.FLOAT, TextSlots.NONE, new LabelCodec.ClassIndex(2));
     return new InMemorySplitData(List.of(codec.unpack(bytes.array())));
   }

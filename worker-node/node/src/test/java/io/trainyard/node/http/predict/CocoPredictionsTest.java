@@ -21,7 +21,7 @@ class CocoPredictionsTest {
   private static ItemPrediction ray(String file) {
     PredictedObjects found =
         new PredictedObjects(List.of(new ObjectBox("ray", 0.5, 1, 2, 4, 8, null)), 0.4, 0.4);
-    PictureUse size = new PictureUse(40, 30, false, false);
+    PictureUse size = new PictureUse(40, 30, false, false, null, null);
     return new ItemPrediction(file, List.of(), size, null, null, null, null, null, null, found);
   }
 

@@ -42,11 +42,14 @@ class CsvPredictionsTest {
     List<UnfamiliarCell> far = List.of(new UnfamiliarCell("notes", "-9", "1", "2"));
 
     csv.begin(List.of("notes"), TWO);
-    csv.add(List.of("-9"), new ItemPrediction("1", same, null, null, null, true, far, null));
+    csv.add(
+        List.of("-9"),
+        new ItemPrediction("1", same, null, null, null, true, far, null, null, null));
     csv.add(
         List.of("@anna"),
-        new ItemPrediction("2", same, null, null, null, false, null, List.of("Filled.")));
-    csv.add(List.of("b"), new ItemPrediction("3", List.of(), null, "Refused."));
+        new ItemPrediction(
+            "2", same, null, null, null, false, null, List.of("Filled."), null, null));
+    csv.add(List.of("b"), ItemPrediction.ofClass("3", List.of(), null, "Refused."));
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines().map(line -> line.replace("\"", "")))
         .containsExactly(
@@ -64,8 +67,8 @@ class CsvPredictionsTest {
         List.of(new ClassProbability(1, "b", 0.75), new ClassProbability(0, "a", 0.25));
 
     csv.begin(List.of("x"), TWO);
-    csv.add(List.of("1"), new ItemPrediction("1", List.of(), null, "Refused."));
-    csv.add(List.of("2"), new ItemPrediction("2", both, null, null));
+    csv.add(List.of("1"), ItemPrediction.ofClass("1", List.of(), null, "Refused."));
+    csv.add(List.of("2"), ItemPrediction.ofClass("2", both, null, null));
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .containsExactly(
@@ -88,7 +91,7 @@ class CsvPredictionsTest {
           List.of("has " + boxes.size()),
           new ItemPrediction("1", List.of(), null, null, null, null, null, null, null, objects));
     }
-    csv.add(List.of("broken"), new ItemPrediction("3", List.of(), null, "Refused."));
+    csv.add(List.of("broken"), ItemPrediction.ofClass("3", List.of(), null, "Refused."));
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .containsExactly(
@@ -115,8 +118,17 @@ class CsvPredictionsTest {
     csv.add(
         List.of("a"),
         new ItemPrediction(
-            "1", List.of(), null, null, new PredictedNumber(-1.23456, -3, 0.5), null, null, null));
-    csv.add(List.of("b"), new ItemPrediction("2", List.of(), null, "It is damaged."));
+            "1",
+            List.of(),
+            null,
+            null,
+            new PredictedNumber(-1.23456, -3, 0.5),
+            null,
+            null,
+            null,
+            null,
+            null));
+    csv.add(List.of("b"), ItemPrediction.ofClass("2", List.of(), null, "It is damaged."));
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .containsExactly("low,prediction,low_2,high", "a,-1.235,-3,0.5", "b,,,");
@@ -132,9 +144,11 @@ class CsvPredictionsTest {
     csv.begin(List.of("x"), new TagSet(List.of("red", "big"), new TagLabel("tags", "|")));
     for (List<String> given : List.of(List.of("red", "big"), List.<String>of())) {
       PredictedTags tags = new PredictedTags(given, 0.125);
-      csv.add(List.of("a"), new ItemPrediction("1", all, null, null, null, null, null, null, tags));
+      csv.add(
+          List.of("a"),
+          new ItemPrediction("1", all, null, null, null, null, null, null, tags, null));
     }
-    csv.add(List.of("b"), new ItemPrediction("2", List.of(), null, "It is damaged."));
+    csv.add(List.of("b"), ItemPrediction.ofClass("2", List.of(), null, "It is damaged."));
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .containsExactly(
@@ -151,11 +165,11 @@ class CsvPredictionsTest {
     csv.begin(List.of("x"), TWO);
     csv.add(
         List.of("1"),
-        new ItemPrediction("1", List.of(new ClassProbability(0, "a", 0.98)), null, null));
+        ItemPrediction.ofClass("1", List.of(new ClassProbability(0, "a", 0.98)), null, null));
     csv.add(
         List.of("2"),
-        new ItemPrediction("2", List.of(new ClassProbability(1, "b", 0.25)), null, null));
-    csv.add(List.of("3"), new ItemPrediction("3", List.of(), null, "Refused."));
+        ItemPrediction.ofClass("2", List.of(new ClassProbability(1, "b", 0.25)), null, null));
+    csv.add(List.of("3"), ItemPrediction.ofClass("3", List.of(), null, "Refused."));
 
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .containsExactly(

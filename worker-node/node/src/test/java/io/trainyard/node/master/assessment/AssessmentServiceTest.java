@@ -25,6 +25,7 @@ import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.node.master.predict.SmallModel;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.testing.SampleRecords;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class AssessmentServiceTest {
   private static final Finding FINDING =
       FindingCode.MORE_DATA_WOULD_HELP.with(Remedy.addData(), 100, 12);
   private static final RunResult RESULT =
-      new RunResult(
+      SampleRecords.runResult(
           "model",
           1,
           1,
@@ -66,7 +67,8 @@ class AssessmentServiceTest {
 
     assertThat(Objects.requireNonNull(assessment.estimate()).sentence())
         .isEqualTo("Expect about 80 % right (49 to 95). Always guessing gives 40 %.");
-    assertThat(assessment.classes()).contains(new ClassFigures("dog", 4, 2, 2, 1.0, 0.5));
+    assertThat(assessment.classes())
+        .contains(new ClassFigures("dog", 4, 2, 2, 1.0, 0.5, null, null, null));
     assertThat(assessment.mistakes()).isEqualTo(ItemPage.EMPTY);
   }
 
@@ -183,7 +185,8 @@ class AssessmentServiceTest {
         "dog",
         "cat",
         0.9,
-        List.of(new AssessedItem.Place("training", 10L + index, null)));
+        List.of(new AssessedItem.Place("training", 10L + index, null)),
+        null);
   }
 
   private static SampleList named(String dataset, Split split, List<Long> positions, int side) {
@@ -192,7 +195,8 @@ class AssessmentServiceTest {
         List.of("size"),
         positions.stream()
             .map(position -> ItemSample.row(split + " " + position + " at " + side, List.of()))
-            .toList());
+            .toList(),
+        List.of());
   }
 
   private static AssessedItemLoader.Items failing(ErrorCode code) {

@@ -102,7 +102,7 @@ class ImprovementFinderTest {
     for (int at = 0; at < ITEMS; at++) {
       double index = classOf.applyAsInt(at);
       List<Double> label = List.of(0.0, 0.0, 1.0, 1.0, index + 1, 0.0, 0.0, 0.5, 0.5);
-      answers.add(new Entry(at, at, label, List.of(index, 0.9, 0.0, 0.0, 0.5, 0.5)));
+      answers.add(new Entry(at, at, label, List.of(index, 0.9, 0.0, 0.0, 0.5, 0.5), null));
     }
     return new StoredPredictions(ScoreMetric.MAP50, answers);
   }
@@ -185,8 +185,9 @@ class ImprovementFinderTest {
         .then(new JournalEvent.AttemptOpened("first", 1, "worker-1", "v1"))
         .claimed("first", owner)
         .then(
-            new JournalEvent.CheckpointSaved("first", 1, owner, new Checkpoint("c", 1, 1, 5, 0.1)))
-        .then(new JournalEvent.Failed("first", 1, owner, new RunError("DIVERGED", "why"), 6));
+            new JournalEvent.CheckpointSaved(
+                "first", 1, owner, new Checkpoint("c", 1, 1, 5, 0.1, null, null)))
+        .then(new JournalEvent.Failed("first", 1, owner, RunError.of("DIVERGED", "why"), 6));
     train("longer", "v1", "first", answers(at -> 0, at -> 0));
 
     assertThat(ImprovementSentences.PLAIN.evidence(effect("longer")))
@@ -300,10 +301,10 @@ class ImprovementFinderTest {
       @Nullable String parent,
       Hyperparameters settings,
       RunResult result) {
-    RunSpec spec = new RunSpec(ModelType.MLP, "photos", settings, null, List.of());
+    RunSpec spec = RunSpec.of(ModelType.MLP, "photos", settings, null, List.of());
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
     scenario
-        .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null))
+        .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null, null))
         .then(new JournalEvent.AttemptOpened(id, 1, "worker-1", dataset))
         .claimed(id, owner)
         .then(new JournalEvent.Succeeded(id, 1, owner, result));
@@ -319,14 +320,15 @@ class ImprovementFinderTest {
                         at,
                         at,
                         List.of((double) label.applyAsInt(at)),
-                        List.of((double) answer.applyAsInt(at))))
+                        List.of((double) answer.applyAsInt(at)),
+                        null))
             .toList());
   }
 
   private static StoredVersion version(int number, List<Integer> classMap) {
     VersionInfo info =
         new VersionInfo(
-            number, "v" + (number - 1), new VersionChanges(0, 0, 0, 0, 0, Map.of(), null));
+            number, "v" + (number - 1), new VersionChanges(0, 0, 0, 0, 0, Map.of(), null), null);
     return new StoredVersion(
         info,
         classMap,
@@ -357,6 +359,7 @@ class ImprovementFinderTest {
         null,
         null,
         null,
-        version);
+        version,
+        null);
   }
 }

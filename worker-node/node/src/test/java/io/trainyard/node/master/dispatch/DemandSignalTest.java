@@ -57,7 +57,7 @@ class DemandSignalTest {
     Owner owner = journal.worker("worker-1");
     journal.submitted("queued");
     assertThat(wantsWorker()).isTrue();
-    journal.then(new CancelRequested("queued"));
+    journal.then(new CancelRequested("queued", null, null));
     assertThat(wantsWorker()).isFalse();
 
     journal.running("run", owner);
@@ -68,7 +68,8 @@ class DemandSignalTest {
 
   @Test
   void aSearchWithoutTrialsNeedsAWorkerUnlessItIsPaused() {
-    journal.then(new SearchSubmitted("s", SearchScenario.spec(SearchMethod.RANDOM, 5), "hash"));
+    journal.then(
+        new SearchSubmitted("s", SearchScenario.spec(SearchMethod.RANDOM, 5), "hash", null));
     assertThat(wantsWorker()).isTrue();
 
     journal.then(new SearchControlled("s", SearchAction.PAUSE));

@@ -34,7 +34,7 @@ abstract class MasterCoreFixture {
 
   RunScenario submitWithEncoder(String runId) {
     Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 1, Map.of("encoder", "resnet18"));
-    RunSpec spec = new RunSpec(ModelType.MLP, "photos", settings, null, List.of());
+    RunSpec spec = RunSpec.of(ModelType.MLP, "photos", settings, null, List.of());
     return scenario.then(JournalEvent.Submitted.of(runId, spec, "hash"));
   }
 
@@ -52,7 +52,7 @@ abstract class MasterCoreFixture {
               probesInFlight.add(new Heartbeat.Probe(masterId, number, offset, Instant.EPOCH));
               return CompletableFuture.completedFuture(null);
             },
-            ref -> new DatasetReadiness.Answer.Ready("dataset of " + ref),
+            ref -> new DatasetReadiness.Answer.Ready("dataset of " + ref, List.of()),
             (run, encoder) -> weights,
             () -> 0,
             () -> false));

@@ -64,7 +64,7 @@ class MasterCoreTest extends MasterCoreFixture {
 
   @Test
   void taskSaysWhyTheWeightsCannotBeHad() {
-    RunError error = new RunError(RunError.WEIGHTS_UNAVAILABLE, "No network.");
+    RunError error = RunError.of(RunError.WEIGHTS_UNAVAILABLE, "No network.");
     weights = new WeightsReadiness.Answer.Failed(error);
     submitWithEncoder("a");
     receive(TestHeartbeat.of(one));
@@ -245,7 +245,9 @@ class MasterCoreTest extends MasterCoreFixture {
   void aWorkerThatDiedIsLostAtOnceAndTheLogOfItsRunSaysSo() throws Exception {
     scenario
         .running("a", one)
-        .then(new JournalEvent.CheckpointSaved("a", 1, one, new Checkpoint("c", 7, 1, 40, null)));
+        .then(
+            new JournalEvent.CheckpointSaved(
+                "a", 1, one, new Checkpoint("c", 7, 1, 40, null, null, null)));
     receive(TestHeartbeat.of(one).busy());
     List<LogLine> log = new ArrayList<>();
 
@@ -269,8 +271,9 @@ class MasterCoreTest extends MasterCoreFixture {
     scenario.running("a", one);
     core = master("second");
     advance(2);
-    scenario.then(new CancelRequested("a"));
-    RunProgress saving = new RunProgress("a", 1, RunProgress.Phase.SAVING, 1, 2, 5, 9, null, null);
+    scenario.then(new CancelRequested("a", null, null));
+    RunProgress saving =
+        RunProgress.ofOneWorker("a", 1, RunProgress.Phase.SAVING, 1, 2, 5, 9, null, null);
 
     for (int second = 0; second < 64; second++) {
       core.onHeartbeat(TestHeartbeat.of(one).busy().training(saving), Instant.EPOCH);
@@ -288,7 +291,7 @@ class MasterCoreTest extends MasterCoreFixture {
     scenario.running("a", one).running("b", two);
     core = master("second");
     advance(2);
-    scenario.then(new CancelRequested("a")).then(new PauseRequested("b"));
+    scenario.then(new CancelRequested("a", null, null)).then(new PauseRequested("b", null));
 
     advance(15, one, two);
     assertThat(journal.appended).isEmpty();
@@ -308,7 +311,7 @@ class MasterCoreTest extends MasterCoreFixture {
         .submitted("a")
         .opened("a", 1)
         .then(new Claimed("a", 1, one))
-        .then(new AttemptFailed("a", 1, one, new RunError("IO", "the disk broke"), 0));
+        .then(new AttemptFailed("a", 1, one, RunError.of("IO", "the disk broke"), 0));
     receive(TestHeartbeat.of(one));
 
     core.tick();

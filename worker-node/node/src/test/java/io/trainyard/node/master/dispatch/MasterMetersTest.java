@@ -16,6 +16,7 @@ import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunScenario;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class MasterMetersTest {
               new ManualTimer(),
               (partition, task) -> CompletableFuture.completedFuture(null),
               (id, number, offset) -> CompletableFuture.completedFuture(null),
-              ref -> new DatasetReadiness.Answer.Ready(ref),
+              ref -> new DatasetReadiness.Answer.Ready(ref, List.of()),
               (run, encoder) -> new WeightsReadiness.Answer.Ready(),
               () -> 0,
               () -> false));

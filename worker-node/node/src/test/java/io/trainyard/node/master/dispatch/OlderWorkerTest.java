@@ -33,7 +33,7 @@ class OlderWorkerTest {
           new DatasetReadiness() {
             @Override
             public Answer lookUp(String ref) {
-              return new Answer.Ready("newer");
+              return new Answer.Ready("newer", List.of());
             }
 
             @Override
@@ -63,7 +63,7 @@ class OlderWorkerTest {
     Hyperparameters expected = new Hyperparameters(1, 8, 0.01, 1, Map.of("answer", "expected"));
     scenario.then(
         JournalEvent.Submitted.of(
-            "b", new RunSpec(ModelType.MLP, "released", expected, null, List.of()), "hash"));
+            "b", RunSpec.of(ModelType.MLP, "released", expected, null, List.of()), "hash"));
     assertThat(reasons.canRead(upgraded, scenario.run("b"), "released"))
         .as("a newer setting")
         .isFalse();
@@ -74,7 +74,7 @@ class OlderWorkerTest {
   @Test
   void aDetectorNeedsFormatSix() {
     RunSpec spec =
-        new RunSpec(ModelType.MLP, "released", new Hyperparameters(1, 8, 0.01, 1), null, List.of());
+        RunSpec.of(ModelType.MLP, "released", Hyperparameters.of(1, 8, 0.01, 1), null, List.of());
     scenario.then(
         JournalEvent.Submitted.of(
             "a", spec.withPredict(LabelKind.BOXES).withNewerDataset(true), "hash"));
@@ -88,7 +88,7 @@ class OlderWorkerTest {
     Hyperparameters exact = new Hyperparameters(1, 8, 0.01, 1, Map.of("gradient", "exact"));
     scenario.then(
         JournalEvent.Submitted.of(
-            "a", new RunSpec(ModelType.CNN, "released", exact, null, List.of()), "hash"));
+            "a", RunSpec.of(ModelType.CNN, "released", exact, null, List.of()), "hash"));
 
     assertThat(scenario.run("a").formatOfSettings()).isEqualTo(5);
   }
@@ -107,7 +107,7 @@ class OlderWorkerTest {
     Hyperparameters settings = new Hyperparameters(1, 8, 0.01, 1, Map.of(key, value));
     scenario.then(
         JournalEvent.Submitted.of(
-            "a", new RunSpec(ModelType.CNN, "released", settings, null, List.of()), "hash"));
+            "a", RunSpec.of(ModelType.CNN, "released", settings, null, List.of()), "hash"));
 
     assertThat(scenario.run("a").formatOfSettings()).isEqualTo(format);
   }

@@ -179,7 +179,10 @@ class QueueAssignmentTest {
         List.of(),
         false,
         null,
-        Instant.EPOCH);
+        Instant.EPOCH,
+        null,
+        null,
+        null);
   }
 
   @Test
@@ -200,6 +203,6 @@ class QueueAssignmentTest {
 
   private Heartbeat.OfWorker on(String computer, int threads, String worker) {
     return heartbeat(scenario.worker(worker), 1)
-        .on(new Computer(computer, threads, 0, null, threads));
+        .on(new Computer(computer, threads, 0, null, threads, null, null, null));
   }
 }

@@ -39,7 +39,7 @@ class QueuedScriptsTest {
     workers.add(
         TestHeartbeat.of(scenario.worker("worker"))
             .build()
-            .on(new Computer("lab", 2, 1, null, 2).with(full)));
+            .on(new Computer("lab", 2, 1, null, 2, null, null, null).with(full)));
     scenario.script("script", "alice", 0).submitted("network");
 
     assertThat(plan()).containsExactly("network on worker");
@@ -89,7 +89,8 @@ class QueuedScriptsTest {
     List<ScriptOffer.Gpu> cards =
         IntStream.range(0, gpus).mapToObj(i -> new ScriptOffer.Gpu("" + i, "GPU", 1)).toList();
     Computer computer =
-        new Computer(name, 2, 1, null, 2).with(new ScriptOffer(List.of(people), cards, null));
+        new Computer(name, 2, 1, null, 2, null, null, null)
+            .with(new ScriptOffer(List.of(people), cards, null));
     for (int i = 1; i <= count; i++) {
       workers.add(TestHeartbeat.of(scenario.worker(name + "-worker-" + i)).build().on(computer));
     }

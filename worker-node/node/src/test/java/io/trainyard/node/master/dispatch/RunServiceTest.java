@@ -61,7 +61,7 @@ class RunServiceTest {
             journal, new InMemoryDatasets(), new FakeResources().settings(), timer),
         workers,
         new WaitReasons(
-            ref -> new DatasetReadiness.Answer.Ready(ref),
+            ref -> new DatasetReadiness.Answer.Ready(ref, List.of()),
             (run, encoder) -> new WeightsReadiness.Answer.Ready(),
             workers,
             new RetryBackoff(timer, () -> 0),
@@ -73,7 +73,7 @@ class RunServiceTest {
             deleted -> {},
             new StoredModelOnnxWriter(
                 (id, out) -> false,
-                model -> new PicturePreparation(Fit.PAD),
+                model -> PicturePreparation.of(Fit.PAD),
                 file -> Path.of(file.name()),
                 id -> Optional.empty()),
             (run, threshold) -> null),
@@ -126,9 +126,9 @@ class RunServiceTest {
   void runThatFailedWithAnErrorHasNoLogLines() {
     Owner owner = journal.scenario.worker("worker-1");
     journal.scenario.running("a", owner);
-    journal.scenario.then(new Failed("a", 1, owner, new RunError(EndReasons.DIVERGED, "why"), 20));
+    journal.scenario.then(new Failed("a", 1, owner, RunError.of(EndReasons.DIVERGED, "why"), 20));
 
-    assertThat(service.find("a").error()).isEqualTo(new RunError(EndReasons.DIVERGED, "why"));
+    assertThat(service.find("a").error()).isEqualTo(RunError.of(EndReasons.DIVERGED, "why"));
     assertThat(fakeHistory.requested).isEmpty();
   }
 
@@ -178,7 +178,7 @@ class RunServiceTest {
   @Test
   void refusesToSteerARunThatHasEndedForThatReason() {
     Owner owner = trainingInEpoch(3);
-    journal.scenario.then(new Failed("a", 1, owner, new RunError(EndReasons.DIVERGED, "why"), 20));
+    journal.scenario.then(new Failed("a", 1, owner, RunError.of(EndReasons.DIVERGED, "why"), 20));
 
     assertThatThrownBy(() -> service.steer("a", new SteerRequest(null, 1)))
         .hasMessage("The run is FAILED: the run has ended.");
@@ -193,7 +193,7 @@ class RunServiceTest {
 
   private void reportEpoch(Owner owner, int epoch) {
     RunProgress progress =
-        new RunProgress("a", 1, RunProgress.Phase.TRAINING, epoch, 5, 20, 40, null, null);
+        RunProgress.ofOneWorker("a", 1, RunProgress.Phase.TRAINING, epoch, 5, 20, 40, null, null);
     workers.onHeartbeat(TestHeartbeat.of(owner).training(progress), Instant.EPOCH);
   }
 

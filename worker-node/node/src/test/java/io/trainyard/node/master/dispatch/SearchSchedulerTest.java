@@ -29,6 +29,7 @@ import io.trainyard.node.master.TestHeartbeat;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.search.SearchScenario;
+import io.trainyard.node.testing.SampleRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -139,7 +140,7 @@ class SearchSchedulerTest {
 
   @Test
   void startsATrialBesideAUsersRunOnTheSameCores() {
-    Computer laptop = new Computer("laptop", 8, 1L << 33, null, 8);
+    Computer laptop = new Computer("laptop", 8, 1L << 33, null, 8, null, null, null);
     scenario.submitted(SearchScenario.spec(SearchMethod.RANDOM, 5));
     journal.scenario.running("a", one);
     core.onHeartbeat(TestHeartbeat.of(one).busy().build().on(laptop), Instant.EPOCH);
@@ -155,7 +156,7 @@ class SearchSchedulerTest {
   @Test
   void pausesAndResumesAllTrialsOfASearchExceptThoseThatAUserHasPaused() {
     scenario.submitted(SearchScenario.spec(SearchMethod.RANDOM, 2)).trial().trial();
-    journal.scenario.then(new PauseRequested("t1"));
+    journal.scenario.then(new PauseRequested("t1", null));
     control(SearchAction.PAUSE);
     tick();
     assertThat(trials()).extracting(Run::state).containsOnly(RunState.PAUSED);
@@ -214,7 +215,7 @@ class SearchSchedulerTest {
   void labelsTheBestModelAtTheEnd() {
     SearchSpec usual = SearchScenario.spec(SearchMethod.RANDOM, 2);
     Hyperparameters settings = usual.run().hyperparameters();
-    RunSpec named = new RunSpec(ModelType.MLP, "mnist", settings, "My digits", List.of(), 1);
+    RunSpec named = RunSpec.of(ModelType.MLP, "mnist", settings, "My digits", List.of(), 1);
     scenario
         .submitted(new SearchSpec(usual.method(), usual.space(), 2, null, named, null, -100))
         .runningTrial()
@@ -247,7 +248,7 @@ class SearchSchedulerTest {
 
   private void submitUsersRun(String runId, @Nullable Integer workers) {
     Hyperparameters settings = Hyperparameters.defaultsOf(ModelType.MLP);
-    RunSpec spec = new RunSpec(ModelType.MLP, "mnist", settings, null, List.of(), workers);
+    RunSpec spec = RunSpec.of(ModelType.MLP, "mnist", settings, null, List.of(), workers);
     journal.scenario.then(Submitted.of(runId, spec, "hash"));
   }
 
@@ -267,7 +268,7 @@ class SearchSchedulerTest {
     List<WorkerSpeed> speeds =
         List.of(workers).stream().map(worker -> new WorkerSpeed(worker, 100)).toList();
     RunProgress progress =
-        new RunProgress(
+        SampleRecords.runProgress(
             runId,
             1,
             RunProgress.Phase.TRAINING,
@@ -277,7 +278,7 @@ class SearchSchedulerTest {
             100,
             null,
             null,
-            speeds.size() == 1 ? null : new RunWorkers(speeds.size(), 0.1, speeds));
+            speeds.size() == 1 ? null : RunWorkers.unlimited(speeds.size(), 0.1, speeds));
     Heartbeat.OfWorker busy = TestHeartbeat.of(one).busy().build();
     core.onHeartbeat(
         new Heartbeat.OfWorker(
@@ -292,7 +293,10 @@ class SearchSchedulerTest {
             busy.claims(),
             busy.withoutJournal(),
             null,
-            busy.at()),
+            busy.at(),
+            null,
+            null,
+            null),
         Instant.EPOCH);
   }
 
@@ -304,7 +308,7 @@ class SearchSchedulerTest {
             timer,
             (partition, task) -> CompletableFuture.completedFuture(null),
             (masterId, number, offset) -> CompletableFuture.completedFuture(null),
-            ref -> new DatasetReadiness.Answer.Ready("dataset"),
+            ref -> new DatasetReadiness.Answer.Ready("dataset", List.of()),
             (run, encoder) -> new WeightsReadiness.Answer.Ready(),
             () -> 0,
             () -> false));

@@ -19,12 +19,13 @@ class ClassAgreementTest {
   @Test
   void aRareClassGetsItsFoundCasesAndFalsePositives() {
     List<String> names = List.of("well", "ill");
-    ClassAgreement agreement = new ClassAgreement(names, new ItemSink.LabelColumn("state", 0));
+    ClassAgreement agreement =
+        new ClassAgreement(names, new ItemSink.LabelColumn("state", 0, null));
     for (int row = 0; row < 100; row++) {
       int answer = row >= 3 && row < 30 ? 1 : 0;
       agreement.add(
           List.of(names.get(row < 10 ? 1 : 0)),
-          new ItemPrediction(
+          ItemPrediction.ofClass(
               "", List.of(new ClassProbability(answer, names.get(answer), 1)), null, null));
     }
 

@@ -44,7 +44,7 @@ class DetectorPredictionTest {
                 new ClassBox(2, 0.875, new BoundingBox(0.5, 0.25, 0.875, 0.5)),
                 new ClassBox(0, 0.75, new BoundingBox(0, 0, 0.125, 1)),
                 new ClassBox(1, 0.25, new BoundingBox(0.25, 0, 0.5, 1))));
-    PictureUse picture = new PictureUse(1000, 1000, false, false);
+    PictureUse picture = new PictureUse(1000, 1000, false, false, null, null);
 
     PredictedObjects objects =
         DetectedObjects.of(SmallModel.detectorProvenance(), outputs, picture, null);
@@ -107,7 +107,7 @@ class DetectorPredictionTest {
     BufferedImage white = new BufferedImage(90, 120, BufferedImage.TYPE_INT_RGB);
     IntStream.range(0, 90 * 120).forEach(i -> white.setRGB(i % 90, i / 90, 0xFFFFFF));
     ImageIO.write(white, "png", file);
-    return new Item.Picture(file.toByteArray(), PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
+    return Item.Picture.of(file.toByteArray(), PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
   }
 
   private Predictor serviceOf(byte[] file) {

@@ -39,7 +39,7 @@ class EncodedPredictionTest implements TestData {
           NONE,
           NONE,
           new DatasetSplit(ITEMS, List.of("c".repeat(64))));
-  private static final Item WHITE = new Item.Values(Collections.nCopies(16, 255));
+  private static final Item WHITE = new Item.Values(Collections.nCopies(16, 255), 0);
 
   private final FakeEncoder encoder = new FakeEncoder();
   private final PredictionService service;
@@ -106,7 +106,7 @@ class EncodedPredictionTest implements TestData {
     ByteBuffer raw = ByteBuffer.allocate(ITEMS * 18);
     IntStream.range(0, ITEMS).forEach(item -> raw.putShort((short) 0).put(white));
     return Stream.of(
-        new ChunkCodec(
+        ChunkCodec.of(
                 ItemShape.of(4, 4), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(3))
             .unpack(raw.array()));
   }
@@ -120,7 +120,7 @@ class EncodedPredictionTest implements TestData {
       IntStream.range(0, embedding.size()).forEach(number -> raw.putFloat(1));
     }
     ChunkCodec codec =
-        new ChunkCodec(
+        ChunkCodec.of(
             ItemShape.of(embedding.size()),
             NumberFormat.FLOAT,
             TextSlots.NONE,

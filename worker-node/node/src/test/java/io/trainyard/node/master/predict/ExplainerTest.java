@@ -58,7 +58,10 @@ class ExplainerTest {
           true,
           "mood",
           null,
-          List.of(new TextColumn("review", "a film", true, 4096, 40)));
+          List.of(new TextColumn("review", "a film", true, 4096, 40)),
+          null,
+          null,
+          null);
 
   private final Random random = new Random(5);
   private final FakeEncoder encoder = new FakeEncoder();
@@ -137,7 +140,7 @@ class ExplainerTest {
   void aPlainPictureHasAFlatMapOnTheModelsInput() throws IOException {
     Explanation explanation =
         serve(SmallModel.file(1))
-            .explain("run", new Item.Values(Collections.nCopies(16, 200)), null, WHOLE);
+            .explain("run", new Item.Values(Collections.nCopies(16, 200), 0), null, WHOLE);
 
     byte[] png = Base64.getDecoder().decode(Objects.requireNonNull(explanation.picture()).png());
     assertThat(explanation.flat()).isTrue();
@@ -149,7 +152,7 @@ class ExplainerTest {
   void theStepsOfAnEncoderAreFewAndRepeatNoWork() throws IOException {
     PredictionService service = serve(SmallModel.head(), encoder.loaded);
     Item item =
-        new Item.Values(IntStream.range(0, 16).<Object>mapToObj(i -> 255 - 16 * i).toList());
+        new Item.Values(IntStream.range(0, 16).<Object>mapToObj(i -> 255 - 16 * i).toList(), 0);
 
     Explanation first = service.explain("run", item, null, 1);
     int ofFirstStep = encodedItems();
@@ -171,10 +174,17 @@ class ExplainerTest {
   void refusesARowWithoutTexts() throws IOException {
     TablePreparation table =
         new TablePreparation(
-            List.of(new InputColumn.CategoryInput("sex", List.of("f", "m"), "m", List.of(), "m")),
+            List.of(
+                new InputColumn.CategoryInput(
+                    "sex", List.of("f", "m"), "m", List.of(), "m", List.of(), null)),
             List.of("sex", "pet"),
             true,
-            "pet");
+            "pet",
+            null,
+            List.of(),
+            null,
+            null,
+            null);
     PredictionService service = serve(SmallModel.file(1, List.of(2), table));
 
     assertThatThrownBy(() -> service.explain("run", new Item.Row(Map.of("sex", "f")), null, WHOLE))
@@ -237,7 +247,8 @@ class ExplainerTest {
     return new Item.Values(
         IntStream.range(0, pixels.length)
             .<Object>mapToObj(i -> Math.round(255 * pixels[i]))
-            .toList());
+            .toList(),
+        0);
   }
 
   private static ModelProvenance provenance(

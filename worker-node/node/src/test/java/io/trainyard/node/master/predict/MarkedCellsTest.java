@@ -89,13 +89,13 @@ class MarkedCellsTest {
   void aNewModelFileHasNoItemAndIsDownloadedAsItIs() throws IOException {
     Path file = Files.writeString(folder.resolve("t.csv"), table());
     try (ProfiledTable opened =
-            ProfiledTable.open(new DatasetFile(file, "t.csv"), folder, null, null, List.of());
+            ProfiledTable.open(DatasetFile.of(file, "t.csv"), folder, null, null, List.of());
         ParsedDataset read =
             TableDatasetReader.read(
                 opened,
                 new Upload(
                     Upload.SentAs.TABLE,
-                    new DatasetFile(file, "t.csv"),
+                    DatasetFile.of(file, "t.csv"),
                     Optional.empty(),
                     UploadOptions.of(Map.of("label", "price")),
                     folder,
@@ -120,7 +120,7 @@ class MarkedCellsTest {
 
     Prediction prediction =
         service
-            .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED))
+            .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null))
             .predict("run", new Item.Row(row));
 
     assertThat(row).containsEntry("lift", "Ja").containsEntry("district", "south");

@@ -35,6 +35,7 @@ import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import io.trainyard.node.service.Predictor.ReadItem;
+import io.trainyard.node.testing.SampleRecords;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,11 +58,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Uses real model files of small networks, stored in memory. */
 class PredictionServiceTest {
-  private static final Item BLANK = new Item.Values(Collections.nCopies(16, 0));
+  private static final Item BLANK = new Item.Values(Collections.nCopies(16, 0), 0);
 
   private static final DatasetSplit NO_ITEMS = new DatasetSplit(0, List.of());
   private static final DatasetManifest MANIFEST =
-      new DatasetManifest(
+      SampleRecords.datasetManifest(
           DatasetManifest.IMAGE_CLASSIFICATION,
           List.of(4, 4),
           3,
@@ -148,8 +149,12 @@ class PredictionServiceTest {
   void runThatStillTrainsUsesItsNewestCheckpoint() {
     scenario.running("run-a", owner);
     assertRefused("run-a", BLANK, ErrorCode.MODEL_NOT_FOUND, "has no checkpoint yet");
-    scenario.then(new CheckpointSaved("run-a", 1, owner, new Checkpoint("save-1", 9, 1, 7, null)));
-    scenario.then(new CheckpointSaved("run-a", 1, owner, new Checkpoint("save-2", 9, 2, 14, null)));
+    scenario.then(
+        new CheckpointSaved(
+            "run-a", 1, owner, new Checkpoint("save-1", 9, 1, 7, null, null, null)));
+    scenario.then(
+        new CheckpointSaved(
+            "run-a", 1, owner, new Checkpoint("save-2", 9, 2, 14, null, null, null)));
 
     assertRefused("run-a", BLANK, ErrorCode.MODEL_NOT_FOUND, "does not exist any more");
     // Loaded twice, because a newer checkpoint may have replaced it.
@@ -177,7 +182,7 @@ class PredictionServiceTest {
     assertThat(Objects.requireNonNull(prediction.picture()).width()).isEqualTo(40);
     assertRefused(
         "run-a",
-        new Item.Picture(new byte[] {1, 2, 3}, Invert.AUTO, Fit.AUTO),
+        Item.Picture.of(new byte[] {1, 2, 3}, Invert.AUTO, Fit.AUTO),
         ErrorCode.INVALID_ITEM,
         "is not a PNG, JPEG");
   }
@@ -187,7 +192,7 @@ class PredictionServiceTest {
     finished("run-a", 1);
     List<ReadItem> items = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
-      Item broken = new Item.Picture(new byte[3], Invert.AUTO, Fit.AUTO);
+      Item broken = Item.Picture.of(new byte[3], Invert.AUTO, Fit.AUTO);
       Item item = i % 100 == 7 ? broken : picture(i % 40 * 9 + 1, 5);
       items.add(new ReadItem("p" + i, 500_000, () -> item));
     }
@@ -228,7 +233,7 @@ class PredictionServiceTest {
     finished("run-a", 1);
 
     assertRefused(
-        "run-a", new Item.Values(List.of(1, 2, 3)), ErrorCode.INVALID_ITEM, "4x4", "not 3");
+        "run-a", new Item.Values(List.of(1, 2, 3), 0), ErrorCode.INVALID_ITEM, "4x4", "not 3");
   }
 
   @ParameterizedTest
@@ -261,7 +266,8 @@ class PredictionServiceTest {
   void modelThatIsTooLargeIsNotRead() {
     scenario.running("run-a", owner);
     long bytes = StoredModelLoader.MAX_BYTES + 1;
-    scenario.then(new CheckpointSaved("run-a", 1, owner, new Checkpoint("s", bytes, 1, 7, null)));
+    scenario.then(
+        new CheckpointSaved("run-a", 1, owner, new Checkpoint("s", bytes, 1, 7, null, null, null)));
 
     assertRefused("run-a", BLANK, ErrorCode.MODEL_TOO_LARGE, "32000000 parameters");
     assertThat(read).isEmpty();
@@ -302,7 +308,7 @@ class PredictionServiceTest {
         raw.put((byte) (pixel * (i + 3) * 7));
       }
     }
-    return new ChunkCodec(
+    return ChunkCodec.of(
             new ItemShape(List.of(4, 4)),
             NumberFormat.BYTE,
             TextSlots.NONE,
@@ -324,6 +330,6 @@ class PredictionServiceTest {
   private static Item picture(int width, int height) throws IOException {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(width, height, BufferedImage.TYPE_BYTE_GRAY), "png", png);
-    return new Item.Picture(png.toByteArray(), Invert.AUTO, Fit.AUTO);
+    return Item.Picture.of(png.toByteArray(), Invert.AUTO, Fit.AUTO);
   }
 }

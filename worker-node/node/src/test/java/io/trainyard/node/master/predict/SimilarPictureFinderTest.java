@@ -73,7 +73,7 @@ class SimilarPictureFinderTest implements TestData {
           job.position() + item + (job.split() == Split.TRAINING ? 0 : 0.5f));
     }
     return Optional.of(
-        new ChunkCodec(
+        ChunkCodec.of(
                 ItemShape.of(embedding.size()),
                 NumberFormat.FLOAT,
                 TextSlots.NONE,

@@ -20,6 +20,7 @@ import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.train.TrainingSnapshot;
+import io.trainyard.node.testing.SampleRecords;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class SmallModel {
 
   /** A model of the classes cat and dog with a test for unfamiliar items. */
   static byte[] ofTwoClasses(TablePreparation table, NoveltyDetector test) throws IOException {
-    Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 7);
+    Hyperparameters settings = Hyperparameters.of(1, 8, 0.001, 7);
     ModelProvenance provenance =
         new ModelProvenance(
             ModelType.MLP,
@@ -113,7 +114,7 @@ public final class SmallModel {
 
   private static ModelProvenance provenance(
       long seed, List<Integer> itemShape, @Nullable Preparation preparation) {
-    return provenance(new Hyperparameters(1, 8, 0.001, seed), itemShape, preparation);
+    return provenance(Hyperparameters.of(1, 8, 0.001, seed), itemShape, preparation);
   }
 
   private static ModelProvenance provenance(
@@ -170,7 +171,7 @@ public final class SmallModel {
   }
 
   static RunResult result(String modelId, long bytes) {
-    return new RunResult(
+    return SampleRecords.runResult(
         modelId,
         bytes,
         142_000,

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Predictions with a model in real stores. */
 class StoredModelLoaderIT {
-  private static final Item BLANK = new Item.Values(Collections.nCopies(16, 0));
+  private static final Item BLANK = new Item.Values(Collections.nCopies(16, 0), 0);
 
   @Test
   void predictsWithAStoredModelAndReportsAMissingOne() throws Exception {

@@ -53,12 +53,26 @@ class TablePredictionTest {
   private static final TablePreparation PASSENGERS =
       new TablePreparation(
           List.of(
-              new CategoryInput("sex", List.of("female", "male"), "male", List.of(), "male"),
+              new CategoryInput(
+                  "sex", List.of("female", "male"), "male", List.of(), "male", List.of(), null),
               new NumberInput(
-                  "age", NumericColumnFormat.DECIMAL_POINT, 28, 30, 10, List.of(), "22")),
+                  "age",
+                  NumericColumnFormat.DECIMAL_POINT,
+                  28,
+                  30,
+                  10,
+                  List.of(),
+                  "22",
+                  List.of(),
+                  null)),
           List.of("name", "sex", "age", "pet"),
           true,
-          "pet");
+          "pet",
+          null,
+          List.of(),
+          null,
+          null,
+          null);
 
   private static final String FAULTY_ROWS =
       "name,age,sex,pet\nA,22,male,\nB,5000,male,\nC,1e39,male,\nD,22,,\n";
@@ -98,7 +112,14 @@ class TablePredictionTest {
         List.of(new Feature("length", 5, 2), new Feature("width", 1, 0.5)),
         split,
         split,
-        split);
+        split,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private void store(int itemSize, @Nullable Preparation preparation) throws IOException {
@@ -119,7 +140,7 @@ class TablePredictionTest {
 
     List<ClassProbability> byName = classes(new Item.Row(Map.of("age", 22, "sex", "female")));
 
-    assertThat(byName).isEqualTo(classes(new Item.Values(Arrays.asList("female", "22"))));
+    assertThat(byName).isEqualTo(classes(new Item.Values(Arrays.asList("female", "22"), 0)));
     assertThat(byName).isNotEqualTo(classes(new Item.Row(Map.of("age", 22, "sex", "male"))));
     assertThat(byName).isEqualTo(expected(1, 0, -0.8f));
     assertThat(classes(new Item.Row(Map.of("sex", "male")))).isEqualTo(expected(0, 1, -0.2f));
@@ -139,9 +160,9 @@ class TablePredictionTest {
   void wrongNumberOfValuesOrAPictureIsAnsweredWithTheColumns() throws IOException {
     store(3, PASSENGERS);
 
-    assertThatThrownBy(() -> classes(new Item.Values(List.of(1, 2, 3))))
+    assertThatThrownBy(() -> classes(new Item.Values(List.of(1, 2, 3), 0)))
         .hasMessageContaining("its 2 columns, not 3: sex, age.");
-    assertThatThrownBy(() -> classes(new Item.Picture(new byte[1], Invert.AUTO, Fit.AUTO)))
+    assertThatThrownBy(() -> classes(Item.Picture.of(new byte[1], Invert.AUTO, Fit.AUTO)))
         .hasMessageContaining("Send a row with these columns: sex, age.");
   }
 
@@ -149,7 +170,7 @@ class TablePredictionTest {
   void modelOfTheReleasedVersionUsesTheManifestOfItsDataset() throws IOException {
     store(2, null);
 
-    assertThat(classes(new Item.Values(List.of(7, 0.5)))).isEqualTo(expected(1, -1));
+    assertThat(classes(new Item.Values(List.of(7, 0.5), 0))).isEqualTo(expected(1, -1));
   }
 
   @Test
@@ -157,7 +178,7 @@ class TablePredictionTest {
     store(2, null);
     datasetRemoved = true;
 
-    assertThatThrownBy(() -> classes(new Item.Values(List.of(7, 0.5))))
+    assertThatThrownBy(() -> classes(new Item.Values(List.of(7, 0.5), 0)))
         .isInstanceOfSatisfying(
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.DATASET_NOT_FOUND))
@@ -198,7 +219,15 @@ class TablePredictionTest {
     store(
         3,
         new TablePreparation(
-            PASSENGERS.inputs(), PASSENGERS.columns(), true, "pet", ",", null, price));
+            PASSENGERS.inputs(),
+            PASSENGERS.columns(),
+            true,
+            "pet",
+            ",",
+            List.of(),
+            price,
+            null,
+            null));
     List<ItemPrediction> predictions = new ArrayList<>();
 
     PredictionList summary =
@@ -249,7 +278,7 @@ class TablePredictionTest {
     List<ItemPrediction> rows = new ArrayList<>();
 
     classifyTable(
-        predictionService.reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED)),
+        predictionService.reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null)),
         FAULTY_ROWS,
         rows);
 
@@ -259,7 +288,7 @@ class TablePredictionTest {
     assertThatThrownBy(
             () ->
                 predictionService
-                    .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED))
+                    .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null))
                     .predict("run-a", new Item.Row(Map.of("age", 22))))
         .hasMessageStartingWith("Refused in strict mode: There is no column sex");
   }
@@ -279,10 +308,11 @@ class TablePredictionTest {
     List<ClassProbability> even = classes(row);
 
     scenario.then(
-        new Annotated("run-a", null, null, null, null, even.get(0).index() == 0 ? 0.001 : 0.999));
+        new Annotated(
+            "run-a", null, null, null, null, even.get(0).index() == 0 ? 0.001 : 0.999, null));
     assertThat(classes(row)).containsExactly(even.get(1), even.get(0));
 
-    scenario.then(new Annotated("run-a", null, null, null, null, Threshold.EVEN));
+    scenario.then(new Annotated("run-a", null, null, null, null, Threshold.EVEN, null));
     assertThat(classes(row)).isEqualTo(even);
   }
 

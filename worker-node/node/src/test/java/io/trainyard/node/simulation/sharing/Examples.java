@@ -18,7 +18,7 @@ final class Examples {
   static final int CLASSES = 3;
 
   private static final ChunkCodec CODEC =
-      new ChunkCodec(SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
+      ChunkCodec.of(SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
 
   private Examples() {}
 

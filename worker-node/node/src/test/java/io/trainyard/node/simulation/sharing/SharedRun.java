@@ -116,7 +116,7 @@ final class SharedRun {
   }
 
   Optional<RunToHelp> toHelp() {
-    RunSpec spec = new RunSpec(ModelType.MLP, "data", settings, null, List.of(), null);
+    RunSpec spec = RunSpec.of(ModelType.MLP, "data", settings, null, List.of(), null);
     return Optional.of(new RunToHelp("run", attempt, spec, "data")).filter(any -> outcome == null);
   }
 

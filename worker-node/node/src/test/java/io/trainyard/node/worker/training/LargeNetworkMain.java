@@ -82,7 +82,7 @@ public final class LargeNetworkMain implements TrainingListener {
     InMemorySplitData items =
         new InMemorySplitData(
             List.of(
-                new ChunkCodec(
+                ChunkCodec.of(
                         ItemShape.of(COLUMNS),
                         NumberFormat.BYTE,
                         TextSlots.NONE,
@@ -124,7 +124,7 @@ public final class LargeNetworkMain implements TrainingListener {
 
   private void save(TrainingJob job, TrainingOutcome outcome, Path folder) throws IOException {
     Path model = folder.resolve("model.zip");
-    RunSpec spec = new RunSpec(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
+    RunSpec spec = RunSpec.of(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
     new ModelSaver(
             (kind, content, attributes) ->
                 store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),

@@ -43,7 +43,7 @@ class LowLearningRateTest {
           String dataset = storeTickets(datasets);
           Hyperparameters settings =
               new Hyperparameters(10, 16, 2e-5, 1, Map.of("units", List.of(32)));
-          RunSpec spec = new RunSpec(ModelType.MLP, "tickets", settings, null, List.of(), 1);
+          RunSpec spec = RunSpec.of(ModelType.MLP, "tickets", settings, null, List.of(), 1);
           AttemptSpec attempt =
               new AttemptSpec(
                   "a",
@@ -82,7 +82,11 @@ class LowLearningRateTest {
     return datasets
         .add(
             new DatasetUpload(
-                "tickets", new DatasetUpload.Content.Csv(file, null), UploadOptions.NONE))
+                "tickets",
+                new DatasetUpload.Content.Csv(file, null),
+                UploadOptions.NONE,
+                false,
+                null))
         .id();
   }
 }

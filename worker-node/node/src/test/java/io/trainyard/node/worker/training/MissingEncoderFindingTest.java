@@ -63,7 +63,7 @@ class MissingEncoderFindingTest {
             null,
             FailedSettings.NONE);
     Assessment assessment =
-        new Assessment(
+        Assessment.withoutVerdict(
             null,
             FOUND,
             List.of(),

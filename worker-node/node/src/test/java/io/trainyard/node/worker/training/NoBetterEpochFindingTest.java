@@ -25,10 +25,10 @@ class NoBetterEpochFindingTest {
   })
   void replacesTheAdviceToContinueUnlessANewEpochChangedTheModel(
       @Nullable Double accuracy, int newestEpoch, String code) {
-    Checkpoint start = new Checkpoint("blob", 1, 8, 80, accuracy);
+    Checkpoint start = new Checkpoint("blob", 1, 8, 80, accuracy, null, null);
     Finding advice = FindingCode.TOO_FEW_EPOCHS.with(Remedy.moreEpochs(10), 11, 2, 5);
     Assessment found =
-        new Assessment(
+        Assessment.withoutVerdict(
             null,
             List.of(advice),
             List.of(),

@@ -63,11 +63,13 @@ class RunReporterTest {
     lines.start();
     logger.addAppender(lines);
     try {
-      IntStream.of(2, 3).forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
+      IntStream.of(2, 3)
+          .forEach(n -> reporter.workersAdapted(RunWorkers.unlimited(n, 0, List.of())));
       assertThat(lines.list)
           .noneMatch(line -> line.getFormattedMessage().contains("less accurate"));
 
-      IntStream.of(4, 3, 10).forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
+      IntStream.of(4, 3, 10)
+          .forEach(n -> reporter.workersAdapted(RunWorkers.unlimited(n, 0, List.of())));
     } finally {
       logger.detachAppender(lines);
     }
@@ -124,7 +126,7 @@ class RunReporterTest {
 
   @Test
   void theNextMetricHasNewContributionsOfTheWorkers() {
-    RunWorkers two = new RunWorkers(2, 0.06, List.of(new WorkerSpeed("worker-1", 900)));
+    RunWorkers two = RunWorkers.unlimited(2, 0.06, List.of(new WorkerSpeed("worker-1", 900)));
     report(1, 0.5);
     reporter.workersMeasured(two);
     for (int iteration = 2; iteration <= 3; iteration++) {
@@ -139,7 +141,7 @@ class RunReporterTest {
 
   @Test
   void onlyTheProgressHasTheComputers() {
-    List<ComputerWork> work = List.of(new ComputerWork("laptop", 0.4, 2.0, null, null));
+    List<ComputerWork> work = List.of(new ComputerWork("laptop", 0.4, 2.0, null, null, null));
     RunWorkers two = new RunWorkers(2, 0.06, List.of(), Bottleneck.link(), List.of());
     reporter.showComputers(() -> work);
     report(1, 0.5);
@@ -160,9 +162,10 @@ class RunReporterTest {
     report(1, 0.5);
     assertThat(reporter.progress().workers()).isEqualTo(waiting);
 
-    List<ComputerWork> unused = List.of(new ComputerWork("laptop", 0, null, null, "SHORT_RUN"));
+    List<ComputerWork> unused =
+        List.of(new ComputerWork("laptop", 0, null, null, "SHORT_RUN", null));
     reporter.showComputers(() -> unused);
-    reporter.workersMeasured(new RunWorkers(1, 0, List.of()));
+    reporter.workersMeasured(RunWorkers.unlimited(1, 0, List.of()));
     report(2, 0.5);
 
     assertThat(reporter.progress().workers())
