@@ -79,6 +79,8 @@
     <jna.version>5.14.0</jna.version>
     <picocli.version>4.7.7</picocli.version>
     <failsafe.version>3.3.2</failsafe.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
+    <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <imageio-webp.version>3.15.0</imageio-webp.version>
     <jflac.version>1.5.2</jflac.version>
     <jlayer.version>1.0.1</jlayer.version>

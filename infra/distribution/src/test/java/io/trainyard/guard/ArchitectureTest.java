@@ -190,7 +190,7 @@ class ArchitectureTest {
               "org.jspecify..");
 
   @ArchTest
-  static final ArchRule theContractUsesOnlyJackson =
+  static final ArchRule theContractUsesOnlySmallLibraries =
       classes()
           .that()
           .resideInAPackage("io.trainyard.contract..")
@@ -202,6 +202,8 @@ class ArchitectureTest {
               "javax.net.ssl..",
               "com.sun.net.httpserver..",
               "com.fasterxml.jackson..",
+              "de.siegmar.fastcsv..",
+              "org.mozilla.universalchardet..",
               "org.jspecify..");
 
   @ArchTest
