@@ -13,8 +13,11 @@ import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.array.DownloadedFolderReader;
 import io.trainyard.data.array.NumpyReader;
 import io.trainyard.data.forecast.ForecastData;
+import io.trainyard.data.forecast.ForecastTableReader;
+import io.trainyard.data.kind.BoxArchives;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
+import io.trainyard.data.kind.ForecastTables;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.picture.BoxFolderReader;
 import io.trainyard.data.picture.ParquetPictureReader;
@@ -34,8 +37,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The one list of the kinds of data, and of the readers of their uploads. */
+/** The one list of the kinds of data and of their readers. Only it names the extensions. */
 public final class DataKinds {
+  public static final ForecastTables FORECASTS = new ForecastTableReader();
+  public static final BoxArchives BOXES = new BoxFolderReader();
+
   /**
    * The first reader that recognises an upload reads it. Sounds come first, because any files can
    * lie beside them. NumPy files are known by their content, however they were sent. Pictures in
@@ -67,8 +73,7 @@ public final class DataKinds {
   }
 
   static DataReader readerOf(Upload upload) throws IOException {
-    DataReader asked = new BoxFolderReader();
-    return asked.recognises(upload) ? asked : readerOf(upload, READERS);
+    return BOXES.recognises(upload) ? BOXES : readerOf(upload, READERS);
   }
 
   private static DataReader readerOf(Upload upload, List<DataReader> readers) throws IOException {

@@ -1,7 +1,6 @@
 package io.trainyard.data.annotation;
 
 import io.trainyard.contract.detection.BoundingBox;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -52,7 +51,12 @@ public enum BoxForm {
   /** Takes the first four numbers. */
   BoundingBox of(double... n) {
     return switch (this) {
-      case CORNERS -> DrawnBox.around(Arrays.copyOf(n, 4));
+      case CORNERS ->
+          new BoundingBox(
+              Math.min(n[0], n[2]),
+              Math.min(n[1], n[3]),
+              Math.max(n[0], n[2]),
+              Math.max(n[1], n[3]));
       case CORNER_AND_SIZE -> CORNERS.of(n[0], n[1], n[0] + n[2], n[1] + n[3]);
       case CENTRE_AND_SIZE -> CORNER_AND_SIZE.of(n[0] - n[2] / 2, n[1] - n[3] / 2, n[2], n[3]);
     };

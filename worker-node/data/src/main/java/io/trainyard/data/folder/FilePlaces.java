@@ -10,7 +10,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.annotation.AnnotatedArchive;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.archive.ArchiveContent;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
@@ -119,7 +119,7 @@ final class FilePlaces {
   }
 
   private void preferBoxes(Optional<ArchivePath> regions, Path folder) throws IOException {
-    if (regions.isPresent() && new AnnotatedArchive(zip, folder).outweighsNames()) {
+    if (regions.isPresent() && DataKinds.BOXES.outweighNames(zip, folder)) {
       throw kind.refuseRegions(regions.get());
     }
   }

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.forecast.SeriesPreview;
 import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.ItemShape;
@@ -57,6 +58,11 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
                             ItemSample.row(
                                 Words.number(series.valueAt(time), DIGITS), cells(series, time))))
         .toList();
+  }
+
+  @Override
+  public Optional<SeriesPreview> seriesPreview() {
+    return Optional.ofNullable(SeriesPreviews.of(forecast));
   }
 
   /** The ids and the time, as {@link #columns} names them. */

@@ -1,7 +1,6 @@
 package io.trainyard.data.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
-import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.ReadingOptions.Every;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
@@ -29,19 +28,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the preview of the series that were read from an upload. */
-public final class SeriesPreviews {
+final class SeriesPreviews {
   private static final int SHOWN_SERIES = 3;
   private static final int SHOWN_STEPS = 120;
   private static final int SEARCHED_SERIES = 100;
 
   private SeriesPreviews() {}
 
-  /** Returns null for other kinds of data. */
-  public static @Nullable SeriesPreview of(@Nullable Preparation preparation) {
-    if (!(preparation instanceof ForecastPreparation model) || model.source().reading() == null) {
+  /** Returns null if it is not recorded how the table was read. */
+  static @Nullable SeriesPreview of(ForecastPreparation model) {
+    SeriesReading reading = model.source().reading();
+    if (reading == null) {
       return null;
     }
-    SeriesReading reading = model.source().reading();
     List<CodedReason> clauses = clauses(model, reading);
     return new SeriesPreview(
         ReadingSentence.of(clauses, Sentences.PLAIN),

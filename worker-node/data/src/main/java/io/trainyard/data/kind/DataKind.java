@@ -2,6 +2,7 @@ package io.trainyard.data.kind;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.forecast.SeriesPreview;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.copies.Sketcher;
 import io.trainyard.data.item.Chunk;
@@ -29,6 +30,11 @@ public interface DataKind {
   /** Returns samples for a dataset whose items would tell people nothing; otherwise empty. */
   default List<ItemSample> ownSamples() {
     return List.of();
+  }
+
+  /** Returns the preview of a table of series; empty for other kinds of data. */
+  default Optional<SeriesPreview> seriesPreview() {
+    return Optional.empty();
   }
 
   /** The positions of the items that show a dataset. Stored chunks are interleaved already. */

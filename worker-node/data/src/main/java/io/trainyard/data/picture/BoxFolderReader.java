@@ -15,7 +15,7 @@ import io.trainyard.data.annotation.StagedBoxes;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.folder.BoxFiles;
 import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.kind.DataReader;
+import io.trainyard.data.kind.BoxArchives;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
@@ -31,7 +31,7 @@ import java.util.Set;
 import org.apache.commons.io.function.IOTriConsumer;
 
 /** Reads a zip archive of pictures with boxes, for object detection. Blocking. */
-public final class BoxFolderReader implements DataReader {
+public final class BoxFolderReader implements BoxArchives {
   /** With any other reason, the pictures have labels that the user must repair. */
   private static final Set<String> UNLABELLED =
       Set.of(
@@ -95,11 +95,13 @@ public final class BoxFolderReader implements DataReader {
         .orElseGet(() -> BoxRefusal.NONE.of(zip.file().name()));
   }
 
-  /**
-   * Reads the boxes of pictures that were refused because nothing gives them another label. Throws
-   * that refusal if there are none, or if the user asked for another label.
-   */
-  static ParsedDataset readInstead(Upload upload, TrainyardException refusal) throws IOException {
+  @Override
+  public boolean outweighNames(UntrustedZipFile zip, Path scratch) throws IOException {
+    return new AnnotatedArchive(zip, scratch).outweighsNames();
+  }
+
+  @Override
+  public ParsedDataset readInstead(Upload upload, TrainyardException refusal) throws IOException {
     CodedReason reason = refusal.problem().codedReason();
     if (reason == null
         || !UNLABELLED.contains(reason.code())

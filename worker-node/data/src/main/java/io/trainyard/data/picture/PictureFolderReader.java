@@ -2,6 +2,7 @@ package io.trainyard.data.picture;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.converter.HeifConverter;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.folder.FileKind;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.kind.DataReader;
@@ -36,7 +37,7 @@ public final class PictureFolderReader implements DataReader {
     try {
       return readWholePictures(upload);
     } catch (TrainyardException refusal) {
-      return BoxFolderReader.readInstead(upload, refusal);
+      return DataKinds.BOXES.readInstead(upload, refusal);
     }
   }
 

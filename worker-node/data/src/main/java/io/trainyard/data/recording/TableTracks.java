@@ -1,7 +1,7 @@
 package io.trainyard.data.recording;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.data.forecast.ForecastDetection;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableHead;
@@ -16,7 +16,7 @@ final class TableTracks implements TrackFile {
   TableTracks(ProfiledTable table, RecordingContext context) throws IOException {
     TableHead head = TableHead.of(table, context.options());
     if (context.needsLabels() && !context.oneOfMany()) {
-      ForecastDetection.refuseAsRecordings(head);
+      DataKinds.FORECASTS.refuseAsRecordings(head);
     }
     this.table = table;
     this.context = context;

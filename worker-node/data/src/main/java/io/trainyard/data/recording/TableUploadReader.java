@@ -4,12 +4,10 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.forecast.ForecastDetection;
-import io.trainyard.data.forecast.reshape.TableForms;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.picture.PixelTableReader;
@@ -69,19 +67,7 @@ public final class TableUploadReader implements DataReader {
       return TableDatasetReader.read(table, upload);
     }
     TableHead head = TableHead.of(table, options);
-    boolean rowsWanted = options.series().as() == SeriesOptions.ReadAs.TABLE;
-    if (options.series().wantsForecast()
-        || (!rowsWanted && ForecastDetection.isPlainSeries(head))) {
-      return TableForms.read(head, upload);
-    }
-    try {
-      return readUnasked(upload, head);
-    } catch (TrainyardException refusal) {
-      if (!TableForms.isForecast(head, upload)) {
-        throw refusal;
-      }
-      return TableForms.read(head, upload);
-    }
+    return DataKinds.FORECASTS.readOrElse(head, upload, () -> readUnasked(upload, head));
   }
 
   private static ParsedDataset readUnasked(Upload upload, TableHead head) throws IOException {
@@ -101,20 +87,21 @@ public final class TableUploadReader implements DataReader {
           recordings
               .get()
               .with(DataWarning.of(ImportNote.READ_AS_RECORDINGS, Map.of("as", "table")));
-      return ForecastDetection.hintForRecordings(head, upload).map(read::with).orElse(read);
+      return DataKinds.FORECASTS.hintForRecordings(head, upload).map(read::with).orElse(read);
     }
     ParsedDataset rows = TableDatasetReader.read(table, upload);
     String number =
         LabelKind.of(rows.preparation()).hasClasses() ? null : rows.balance().names().get(0);
-    Optional<DataWarning> hint = TableForms.hint(head, upload, number);
-    return hint.or(
-            () ->
-                detection.looksWide()
-                    ? Optional.of(
-                        DataWarning.of(ImportNote.LOOKS_LIKE_RECORDINGS, Map.of("as", "series")))
-                    : ForecastDetection.hint(head, options, number))
+    return DataKinds.FORECASTS
+        .hintForRows(head, upload, number, () -> hintAtRecordings(detection))
         .map(rows::with)
         .orElse(rows);
+  }
+
+  private static Optional<DataWarning> hintAtRecordings(RecordingDetection detection) {
+    return detection.looksWide()
+        ? Optional.of(DataWarning.of(ImportNote.LOOKS_LIKE_RECORDINGS, Map.of("as", "series")))
+        : Optional.empty();
   }
 
   /** Returns whether no option says that the rows are independent. */

@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  * @param length the number of floats
  */
 public record ExchangeArray(String prefix, int length) {
-  /** A run may have 400 MB in Redis at a time, of the 512 MB that Redis has by default. */
-  static final long MAX_FLOATS = 100_000_000;
 
   /**
    * Pieces of 260 kB stay in the processor's cache, and Netty and Redis reuse their buffers for

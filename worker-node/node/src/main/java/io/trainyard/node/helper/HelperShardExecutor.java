@@ -69,7 +69,7 @@ final class HelperShardExecutor {
     int parameters = trained.parameters().length();
     int moments = trained.optimizerState().length();
     int length = AveragedState.length(trained);
-    if ((long) length * request.round().shardCount() + moments > ExchangeArray.MAX_FLOATS) {
+    if ((long) length * request.round().shardCount() + moments > WorkerLimit.MAX_EXCHANGED_FLOATS) {
       // Redis has no room for both the start and the results. A helper that has not read the start
       // by now is late anyway.
       ExchangeArray.delete(

@@ -1,6 +1,5 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;
@@ -56,9 +55,9 @@ public final class JobBoard {
     return new JobBoard(exchange, keys, keys.treeJobs(), worker, claimTime);
   }
 
-  /** Returns the name under which a tree job is posted, claimed and stored. */
-  String nameOf(TreeTrainer.Job job) {
-    return keys.foldJob(job.name());
+  /** Returns the name under which a job is posted, claimed and stored. */
+  String nameOf(String job) {
+    return keys.foldJob(job);
   }
 
   WorkerExchange exchange() {

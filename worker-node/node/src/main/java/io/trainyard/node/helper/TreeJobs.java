@@ -110,7 +110,7 @@ public final class TreeJobs implements SharedJobs {
   public void prepare(Runnable keepAlive) {
     if (trainer == null) {
       trainer = loader.apply(keepAlive);
-      trainer.jobs().forEach(job -> jobs.put(board.nameOf(job), job));
+      trainer.jobs().forEach(job -> jobs.put(board.nameOf(job.name()), job));
     }
   }
 

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param fixed whether the user has chosen the number with {@code --workers}
  */
 public record WorkerLimit(int max, boolean fixed) {
+  /** A run may have 400 MB in Redis at a time, of the 512 MB that Redis has by default. */
+  public static final long MAX_EXCHANGED_FLOATS = 100_000_000;
+
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
 
   private static final int MIN_ITEMS_FOR_BATCH_NORM = 8;
@@ -37,7 +40,7 @@ public record WorkerLimit(int max, boolean fixed) {
   public static WorkerLimit of(@Nullable Integer requested, TrainingJob job) {
     // The results of all helpers are in Redis at the same time. Three fit for the largest network.
     long maxByRedisMemory =
-        1 + ExchangeArray.MAX_FLOATS / AveragedState.maxLength(job.layout().parameterCount());
+        1 + MAX_EXCHANGED_FLOATS / AveragedState.maxLength(job.layout().parameterCount());
     int batchSize = job.hyperparameters().batchSize();
     if (requested != null) {
       long maxByItems =

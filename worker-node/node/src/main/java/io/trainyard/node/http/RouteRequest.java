@@ -12,6 +12,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.node.http.security.AccessFilter;
 import io.trainyard.node.http.security.TeamGuard;
+import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.team.Admission;
 import io.vertx.core.MultiMap;
@@ -52,7 +53,7 @@ public record RouteRequest(
     String key = checkIdempotencyKey(context.request().getHeader(IDEMPOTENCY_KEY));
     return new RouteRequest(
         AccessFilter.boundLabel(context)
-            .map(label -> Map.of("model", Predictor.LABEL_ONLY + label))
+            .map(label -> Map.of("model", ModelResolver.LABEL_ONLY + label))
             .orElseGet(() -> Map.copyOf(context.pathParams())),
         query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)),
         // Students who run the same script send the same keys. No key contains a line break.

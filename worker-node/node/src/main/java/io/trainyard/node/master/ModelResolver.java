@@ -8,13 +8,17 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.node.service.Predictor;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds a run by its id or name, a label, its model's id, or a unique prefix of an id. Pure. */
 public record ModelResolver(RunRegistry registry, Predicate<Run> scope) {
+  /**
+   * This prefix keeps a label from meaning a run with the same name or id, which never contains it.
+   */
+  public static final String LABEL_ONLY = "\0";
+
   /** Shorter prefixes would soon be ambiguous. */
   static final int MIN_PREFIX_LENGTH = 4;
 
@@ -48,8 +52,8 @@ public record ModelResolver(RunRegistry registry, Predicate<Run> scope) {
    * @throws TrainyardException as {@link #runWithModel}
    */
   public Run anyRun(String reference) {
-    if (reference.startsWith(Predictor.LABEL_ONLY)) {
-      String label = reference.substring(Predictor.LABEL_ONLY.length());
+    if (reference.startsWith(LABEL_ONLY)) {
+      String label = reference.substring(LABEL_ONLY.length());
       return findByLabel(label)
           .orElseThrow(
               () ->

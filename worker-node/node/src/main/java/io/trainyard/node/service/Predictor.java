@@ -23,10 +23,6 @@ import org.jspecify.annotations.Nullable;
  * id, or a unique prefix of an id. Blocking; failures are TrainyardExceptions.
  */
 public interface Predictor {
-  /**
-   * This prefix keeps a label from meaning a run with the same name or id, which never contains it.
-   */
-  String LABEL_ONLY = "\0";
 
   /**
    * Classifies an item with a trained model, or with the newest checkpoint of a run that still

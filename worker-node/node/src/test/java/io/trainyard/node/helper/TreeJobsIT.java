@@ -65,7 +65,7 @@ class TreeJobsIT {
     TreeTrainer.Job first = trainer.jobs().get(0);
     TreeJobs helper = jobs("worker-2", System::nanoTime);
     helper.prepare(() -> {});
-    helper.run(List.of(board("worker-2").nameOf(first)), () -> {});
+    helper.run(List.of(board("worker-2").nameOf(first.name())), () -> {});
 
     Map<TreeTrainer.Job, TreeEnsemble> grown =
         jobs("worker-1", System::nanoTime).finish(listener(() -> {}), ledger);
@@ -111,7 +111,7 @@ class TreeJobsIT {
 
     JobBoard other = board("worker-2");
     assertThat(workers).isEmpty();
-    assertThat(trainer.jobs()).allMatch(job -> other.claim(other.nameOf(job)));
+    assertThat(trainer.jobs()).allMatch(job -> other.claim(other.nameOf(job.name())));
   }
 
   private JobOwner.Listener listener(Runnable onStep) {

@@ -6,7 +6,7 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.node.config.Role;
-import io.trainyard.node.service.Predictor;
+import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.service.Tokens;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -76,7 +76,7 @@ class PredictTokenTest {
     assertThat(master.receivedRequests())
         .filteredOn(request -> !request.startsWith("item "))
         .hasSize(ALLOWED.size())
-        .allMatch(request -> request.contains(Predictor.LABEL_ONLY + "production"));
+        .allMatch(request -> request.contains(ModelResolver.LABEL_ONLY + "production"));
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.forecast.SeriesPreviews;
+import io.trainyard.data.DataKinds;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.DatasetPublisher;
 import io.trainyard.node.dataset.DatasetStoringProgress;
@@ -81,7 +81,7 @@ record UploadReader(
               dataset.balance().counts().size()),
           Optional.ofNullable(dataset.preparation()).map(Preparation::forecastHorizon).orElse(null),
           TagLabel.of(dataset.preparation()),
-          SeriesPreviews.of(dataset.preparation()),
+          DataKinds.of(dataset).seriesPreview().orElse(null),
           BoxLabel.of(dataset.preparation()));
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);

@@ -30,8 +30,8 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.kind.Item;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.run.RunScenario;
-import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import io.trainyard.node.service.Predictor.ReadItem;
@@ -137,7 +137,7 @@ class PredictionServiceTest {
   void aLabelOnlyReferenceNeverMeansARun() throws IOException {
     finished("production", 1);
     finished("run-b", 2);
-    String reference = Predictor.LABEL_ONLY + "production";
+    String reference = ModelResolver.LABEL_ONLY + "production";
     assertRefused(reference, BLANK, ErrorCode.MODEL_NOT_FOUND, "No model has the label");
 
     scenario.then(new ModelLabelled("run-b", "production"));
