@@ -14,46 +14,56 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything in which a node keeps its state: the services of a cluster, or the files of the
- * embedded mode. Thread-safe.
+ * All storage that a node uses. In a cluster, this is Kafka, Cassandra and Redis; in the embedded
+ * mode, it is SQLite and files. Thread-safe.
  *
- * <p>Both kinds fail with the same released error codes: KAFKA_UNAVAILABLE stands for the log, and
- * CASSANDRA_UNAVAILABLE for blobs and tables.
+ * <p>Both modes use the same error codes: KAFKA_UNAVAILABLE if the log fails, and
+ * CASSANDRA_UNAVAILABLE if blobs or tables fail.
  */
 public interface Stores extends AutoCloseable {
-  /** Creates missing tables. Only a master may. */
+  /** Creates the tables that do not exist yet. Only a master may call this. */
   void createTables();
 
-  /** Waits for the tables that a master creates. */
+  /** Waits until a master has created the tables. */
   void awaitTables(Duration timeout);
 
+  /** The append-only topics: the journal, tasks, heartbeats, metrics and log lines. */
   RecordLog log();
 
+  /** Large immutable values, such as chunks of datasets, checkpoints and models. */
   BlobStore blobs();
 
   DatasetTable datasets();
 
+  /** The metrics and log lines of runs, kept for longer than the log keeps them. */
   RunHistory history();
 
   TokenStore tokens();
 
   ChunkCache cache();
 
+  /** Where the workers of one run leave tasks, parameters and results for each other. */
   WorkerExchange exchange();
 
-  /** Returns the checks of all stores, beginning with that of the log. */
+  /** Returns a health check for each store. That of the log comes first. */
   List<HealthCheck> healthChecks();
 
   /** The number of blobs and datasets with a missing replica. */
   int countUnderReplicated();
 
-  /** Returns whether answers may lack recent writes, because replicas are down. */
+  /** Returns whether reads may miss recent writes, because replicas are down. */
   boolean isDegraded();
 
-  /** Returns what a master repeats every few seconds to restore replicas and count lost blobs. */
+  /**
+   * Returns a task that restores missing replicas and counts lost blobs. A master runs it every few
+   * seconds.
+   */
   Runnable repair(BlobReferences references);
 
-  /** Returns a task that a master repeats every few seconds to copy records without replicas. */
+  /**
+   * Returns a task that backs up records which have no replicas. A master runs it every few
+   * seconds.
+   */
   default Runnable backup() {
     return () -> {};
   }
@@ -63,7 +73,10 @@ public interface Stores extends AutoCloseable {
     return List.of();
   }
 
-  /** Returns the text for {@link Health#mode}. Only descriptions may depend on it. */
+  /**
+   * Returns the name of the mode for {@link Health#mode}. It is for display: no behaviour may
+   * depend on it.
+   */
   @Nullable String mode();
 
   @Override

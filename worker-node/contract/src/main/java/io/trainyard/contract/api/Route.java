@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All routes of the REST API. The router, the OpenAPI document, the client and the access tests
- * read this table. Path parameters stand in braces.
+ * All routes of the REST API, each with its HTTP method, its path, who may call it and which node
+ * answers it. The router, the OpenAPI document, the client and the access tests all read this
+ * table. Path parameters are written in braces.
  */
 public enum Route {
   SEND_TASK("POST", "/send_task/{task_type}", MEMBER, MASTER, storing()),
@@ -149,7 +150,8 @@ public enum Route {
       "POST", "/api/v1/people/{person}/tokens", ADMIN, MASTER, recorded(Code.PERSON_INVITED));
 
   /**
-   * The gateway sends this header first on each connection that it passes on from another computer.
+   * Marks a connection as coming from another computer. The gateway adds it to the start of each
+   * connection that it forwards.
    */
   public static final String GATEWAY_HEADER = "X-Trainyard-Gateway";
 
@@ -182,27 +184,27 @@ public enum Route {
     return caller == ANYONE ? Access.OPEN : Access.TOKEN;
   }
 
-  /** The least that a caller must be. */
+  /** The lowest rank that may call this route. */
   public Caller caller() {
     return caller;
   }
 
-  /** Which role answers. A worker forwards the routes of the master to a master. */
+  /** Which nodes answer this route. A worker forwards the master's routes to a master. */
   public Answers answers() {
     return answers;
   }
 
-  /** Whether it adds to what a person stores, so that their limit applies. */
+  /** Whether a call stores new data, and so counts towards the caller's storage limit. */
   public boolean stores() {
     return traits.contains(storing());
   }
 
-  /** The event that a call leaves in a team. */
+  /** The event that is recorded when a member of a team calls this route, if any. */
   public Optional<Code> event() {
     return traits(Trait.Recorded.class).map(Trait.Recorded::event).findFirst();
   }
 
-  /** The parameters of its query that refer to a run, a model or a dataset. */
+  /** The query parameters that name a run, a model or a dataset. */
   public List<String> queryReferences() {
     return traits(Trait.References.class).flatMap(trait -> trait.parameters().stream()).toList();
   }
@@ -211,7 +213,9 @@ public enum Route {
     return traits.stream().filter(type::isInstance).map(type::cast);
   }
 
-  /** The path with these values in place of its parameters, in order, each percent-encoded. */
+  /**
+   * Returns the path with its parameters replaced by these values, in order and percent-encoded.
+   */
   public String with(String... words) {
     String filled = path;
     for (String word : words) {
@@ -235,11 +239,12 @@ public enum Route {
     ANYONE(Role.VIEWER),
     VIEWER(Role.VIEWER),
     MEMBER(Role.MEMBER),
-    /** The member who has submitted the thing in the path, or an admin. */
+    /** The member who owns the run, dataset or other resource in the path, or an admin. */
     OWNER(Role.MEMBER),
     ADMIN(Role.ADMIN),
     /**
-     * The host, or a computer that lends its cores; not a person elsewhere, whatever their role.
+     * The computer that hosts the cluster, or one that has joined it as a worker. People on other
+     * computers are refused, whatever their role.
      */
     COMPUTER(Role.VIEWER);
 
@@ -254,7 +259,7 @@ public enum Route {
     }
   }
 
-  /** Which role answers a route itself. */
+  /** Which nodes answer a route without forwarding it. */
   public enum Answers {
     EVERY_NODE,
     MASTER,

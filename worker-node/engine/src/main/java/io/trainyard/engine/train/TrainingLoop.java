@@ -27,9 +27,9 @@ import java.util.function.LongSupplier;
  * <ol>
  *   <li>{@link Rounds} takes the next {@link Round} with its learning rates from the {@link
  *       RoundSchedule}. On one computer, a round is a single batch.
- *   <li>{@link RoundTrainer} passes such a round straight on. With {@code --workers}, it gives each
- *       worker a shard and averages their parameters. {@link AdaptiveTrainer} replaces it beside
- *       other helpers.
+ *   <li>{@link RoundTrainer} trains the round. With {@code --workers}, it gives each worker a part
+ *       of every batch and averages their parameters. If other computers help without that option,
+ *       {@link AdaptiveTrainer} is used instead.
  *   <li>{@link BatchTrainer} loads and augments the batch.
  *   <li>{@link Network#trainStep} computes the forward pass, the loss, the backward pass and the
  *       optimizer's update.
@@ -53,7 +53,10 @@ public final class TrainingLoop implements RunningTraining {
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceMonitor divergence;
 
-  /** How long helpers have trained on the current epoch while the owner validated the last. */
+  /**
+   * How long the helpers trained on the current epoch while this worker was still validating the
+   * previous one.
+   */
   private long headStartNanos;
 
   private double headStartSeconds;
@@ -122,7 +125,7 @@ public final class TrainingLoop implements RunningTraining {
     return network;
   }
 
-  /** Trains to the end. The caller must release the outcome, which then owns the network. */
+  /** Trains all epochs. The outcome owns the network, so the caller must release it. */
   TrainingOutcome run() throws IOException {
     return run(this::runEpochs);
   }
@@ -259,8 +262,8 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   /**
-   * Validates the network that this training continues, so that later epochs must beat its score.
-   * Returns false if the training was stopped.
+   * If this training continues an earlier one, validates the starting network, so that early
+   * stopping has a score to compare with. Returns false if the training was stopped.
    */
   private boolean validateInitialNetwork() throws IOException {
     Optional<Integer> epoch = job.epochToBeat();
@@ -294,7 +297,10 @@ public final class TrainingLoop implements RunningTraining {
     return Optional.empty();
   }
 
-  /** Helpers meanwhile begin the next epoch, or predict the test items after the last one. */
+  /**
+   * Validates the epoch. Meanwhile the helpers start the next epoch or, after the last one, predict
+   * the test items.
+   */
   private Optional<EvaluationResult> validateBesideHelpers() throws IOException {
     boolean isLast = tracker.isInLastPlannedEpoch();
     if (isLast && !job.keepsBest()) {
@@ -331,7 +337,10 @@ public final class TrainingLoop implements RunningTraining {
     return testBestEpoch(best);
   }
 
-  /** Restores the best epoch's parameters and tests them. The optimizer's state stays the last. */
+  /**
+   * Restores the best epoch's parameters and tests them. The optimizer keeps its state from the
+   * last epoch.
+   */
   private TrainingOutcome testBestEpoch(FloatArray parameters) throws IOException {
     listener.beforeBestEpochRestored(this);
     evaluator.discardValidationPredictions();
@@ -377,7 +386,10 @@ public final class TrainingLoop implements RunningTraining {
         List.of());
   }
 
-  /** Also signals progress, because a round with helpers can take minutes. */
+  /**
+   * Checks for a stop and reports a sign of life. A round with helpers can take minutes, and would
+   * otherwise look like a hang.
+   */
   private boolean isStoppedWithinRound() {
     listener.stepDone(TrainingPhase.TRAIN);
     return isStopped();

@@ -44,13 +44,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts new runs: checks them, appends them to the journal, and answers once the journal confirms
- * which submission of a run id counts. Blocking; safe for use by any thread.
+ * Turns a request into a queued run. It fills in defaults, validates the settings, appends a
+ * Submitted event to the journal, and waits until that event has been applied. A repeated request
+ * with the same idempotency key returns the first run. Blocking and thread-safe.
  */
 public final class SubmissionService {
   /**
-   * Time limit of a submission, after which its outcome is unknown. Clients expect an answer within
-   * 10 s; the difference is a reserve for busy machines.
+   * After this time, the caller is told that the outcome is unknown. Clients wait for 10 s, so this
+   * leaves a margin for busy machines.
    */
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
 
@@ -94,7 +95,7 @@ public final class SubmissionService {
             : datasets.requireOrPlan(dataset));
   }
 
-  /** Submits a run that is not derived from another one; without a model type, chooses one. */
+  /** Submits a new training. If the model type is null, one is chosen for the dataset. */
   public SubmitAnswer submit(
       @Nullable ModelType model, TaskRequest request, @Nullable String idempotencyKey) {
     Run run =
@@ -116,14 +117,14 @@ public final class SubmissionService {
             Objects.requireNonNullElse(request.tags(), List.of()));
     return submitOnce(
         idempotencyKey,
-        // An export has the hash, with which one could test guesses of a password.
+        // Exports contain this hash. Unmasked, it would let anyone test guesses of a password.
         request.masked(),
         () ->
             new NewRun(
                 spec, spec.dataset().replaceAll("\\.py$", ""), null, null, null, null, List.of()));
   }
 
-  /** Throws what {@link #submit} would throw because of the settings, and submits nothing. */
+  /** Validates the settings as {@link #submit} does, without submitting a run. */
   void check(@Nullable ModelType model, TaskRequest request) {
     var unused = fitToDataset(model, request);
   }
@@ -144,7 +145,10 @@ public final class SubmissionService {
         .of(known.stored().isEmpty() ? spec : settings.withSharedEpochs(spec, given, data));
   }
 
-  /** Returns what is hashed to identify a request. It must not depend on the dataset or choice. */
+  /**
+   * Returns the value whose hash identifies a request. It contains nothing that is derived from the
+   * dataset, so that a repeated request has the same hash.
+   */
   private static Object content(@Nullable ModelType model, TaskRequest request) {
     if (model == null) {
       return List.of(ModelType.AUTO, request);
@@ -191,7 +195,10 @@ public final class SubmissionService {
         .of(spec);
   }
 
-  /** Reads the parent only if the key has no run yet, because the parent may have changed since. */
+  /**
+   * Submits a run that is based on another one. A repeated request does not read the parent again,
+   * because that may have changed or been removed.
+   */
   private Run derive(
       Lineage parent, Object body, @Nullable String key, Function<Run, NewRun> newRun) {
     return submitOnce(
@@ -243,7 +250,10 @@ public final class SubmissionService {
         runId, spec, hash, run.parent(), run.startFrom(), run.priority(), null, run.given());
   }
 
-  /** The time limit includes the earlier calls to the dataset store. */
+  /**
+   * Appends the event and waits until it is applied. The time limit began at {@code since}, before
+   * the dataset was looked up.
+   */
   private Run append(Submitted event, long since) {
     String runId = event.runId();
     long left = Math.max(0, ANSWER_TIMEOUT.toNanos() - (timer.nanoTime() - since));

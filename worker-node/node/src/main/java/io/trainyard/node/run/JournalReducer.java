@@ -18,13 +18,17 @@ import io.trainyard.contract.search.Trial;
 import java.util.Optional;
 
 /**
- * Applies events to the run registry. This pure function is the only way in which runs change, so
- * all nodes that replay the same journal reach the same state. The rule numbers refer to
- * docs/contribute/run-protocol.md.
+ * Computes the next state of all runs from the current state and one event of the journal. Runs
+ * change in no other way, and the function is pure, so all nodes that replay the journal reach the
+ * same state.
+ *
+ * <p>An event "counts" if the rules allow it in the current state. Otherwise it is ignored. R1, R2
+ * and so on are the rules in docs/contribute/run-protocol.md.
  */
 public final class JournalReducer {
   private JournalReducer() {}
 
+  /** The state after an event, and whether the event counted. */
   public record Transition(RunRegistry registry, EventDecision decision) {
     static Transition counted(RunRegistry registry) {
       return new Transition(registry, new EventDecision.Counted());
@@ -81,7 +85,10 @@ public final class JournalReducer {
         phase instanceof RunPhase.Paused ? "the run is paused" : "the run has ended");
   }
 
-  /** R1: only the first Submitted of an id counts. The ids of removed runs stay taken. */
+  /**
+   * R1: only the first Submitted event with a given id counts. The id of a removed run cannot be
+   * used again.
+   */
   private static Transition submit(RunRegistry registry, JournalEntry entry, Submitted event) {
     if (registry.isIdTaken(event.runId())) {
       return Transition.ignored(registry, "the run id is taken");
@@ -117,7 +124,10 @@ public final class JournalReducer {
         trial == null ? registry.with(run) : SearchRules.addTrial(registry, run, trial));
   }
 
-  /** R2: attempt numbers have no gaps, so only one counts if two masters open an attempt. */
+  /**
+   * R2: an attempt must have the next number. So if two masters open an attempt at the same time,
+   * only the first event counts.
+   */
   private static Transition onQueued(RunEventContext context, RunPhase.Queued queued) {
     Run run = context.run();
     if (!(context.entry().event() instanceof AttemptOpened opened)
@@ -133,7 +143,7 @@ public final class JournalReducer {
         StateExplanation.of(ReasonCode.OFFERED, opened.worker()).sentence());
   }
 
-  /** R3: the journal's order decides. The first claim of an open attempt wins. */
+  /** R3: if several workers claim an open attempt, the first claim in the journal wins. */
   private static Transition onOpen(RunEventContext context, RunPhase.Open open) {
     JournalEvent event = context.entry().event();
     if (event instanceof Claimed claimed && claimed.attempt() == open.attempt()) {

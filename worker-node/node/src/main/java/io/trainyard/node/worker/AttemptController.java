@@ -22,21 +22,24 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Controls one attempt from its claim to its terminal event: applies the requests that the run
- * registry shows to the training, and reports the training's results to the journal. Runs on the
- * worker's thread; only the listener methods may be called by any thread.
+ * Controls one attempt on a worker, from the claim until the attempt ends. It passes requests from
+ * the journal (pause, cancel, steer) to the training, and appends the training's results to the
+ * journal. The last of these is the terminal event, such as Succeeded or Failed.
+ *
+ * <p>It runs on the worker's thread. Only the listener methods and {@link #progress} are
+ * thread-safe.
  */
 final class AttemptController implements TrainingSessionListener {
-  /** If a training does not stop within this time, its process ends. */
+  /** If a training does not stop within this time, the worker process exits. */
   static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
 
-  /** At a shutdown, the longest wait for the last checkpoint. */
+  /** How long a shutdown waits for the last checkpoint. */
   static final Duration SAVE_TIMEOUT = Duration.ofSeconds(8);
 
-  /** After a cancel, so long may the training take to begin its checkpoint, or retry storing it. */
+  /** How long a cancelled training has to start saving its checkpoint, including retries. */
   static final Duration CANCEL_SAVE_TIMEOUT = Duration.ofSeconds(6);
 
-  /** The longest wait for the terminal event to be applied before the process ends. */
+  /** How long an exiting process waits for the journal to apply its terminal event. */
   static final Duration TERMINAL_EVENT_TIMEOUT = Duration.ofSeconds(8);
 
   private static final Logger LOG = LoggerFactory.getLogger(AttemptController.class);
@@ -51,7 +54,10 @@ final class AttemptController implements TrainingSessionListener {
   private final StallDetector stallDetector = new StallDetector();
   private final TrainingSession session;
 
-  /** A script may be silent for hours, cannot be suspended, and sends its results after a stop. */
+  /**
+   * Scripts are exempt from the checks for hanging trainings: a script may report nothing for
+   * hours, cannot be suspended, and still uploads its results after a stop.
+   */
   private final boolean script;
 
   private SteeringList steering = SteeringList.NONE;
@@ -75,12 +81,15 @@ final class AttemptController implements TrainingSessionListener {
     this.session = context.dependencies().backend().start(attemptSpec, this);
   }
 
-  /** Any thread may call this. */
+  /** Thread-safe. */
   RunProgress progress() {
     return session.progress();
   }
 
-  /** Applies current requests to the training; stops it if another process owns the attempt. */
+  /**
+   * Passes new pause, cancel and steering requests to the training. Stops the training if this
+   * process no longer owns the attempt.
+   */
   void registryChanged(RunRegistry registry) {
     if (terminalEventAppended) {
       return;
@@ -91,7 +100,8 @@ final class AttemptController implements TrainingSessionListener {
       return;
     }
     if (owned.intent() == RunPhase.Intent.CANCEL) {
-      // Only a search gives a reason. Its trial keeps the checkpoint by which it was judged.
+      // A cancel with a reason comes from a search. Its trial saves no new checkpoint, so that it
+      // keeps the one on which the search based its decision.
       stop(script || owned.why() != null ? StopReason.DISCARD : StopReason.CANCEL);
     } else if (owned.intent() == RunPhase.Intent.PAUSE) {
       stop(StopReason.PAUSE);
@@ -103,7 +113,7 @@ final class AttemptController implements TrainingSessionListener {
     }
   }
 
-  /** Requests a stop. If there are several reasons, the strongest counts. */
+  /** Asks the training to stop. A later call has an effect only if its reason is more urgent. */
   void stop(StopReason reason) {
     if (terminalEventAppended || (stopReason != null && stopReason.compareTo(reason) >= 0)) {
       return;
@@ -128,7 +138,10 @@ final class AttemptController implements TrainingSessionListener {
     }
   }
 
-  /** A slow link may need longer for the checkpoint. The master limits that time. */
+  /**
+   * Enforces a cancel, unless the checkpoint is still being uploaded. That can take long on a slow
+   * network, so the master sets the time limit for it.
+   */
   private void enforceCancel() {
     if (session.progress().phase() != RunProgress.Phase.SAVING || !session.isWaiting()) {
       enforceStop(StopReason.CANCEL);
@@ -146,7 +159,10 @@ final class AttemptController implements TrainingSessionListener {
     }
   }
 
-  /** Called once a second by the worker's timer. */
+  /**
+   * Suspends the training while the journal is unavailable, and checks whether it hangs. The
+   * worker's timer calls this once a second.
+   */
   void tick() {
     if (outcome != null || terminalEventAppended) {
       return;
@@ -184,7 +200,10 @@ final class AttemptController implements TrainingSessionListener {
     return ticks;
   }
 
-  /** Hands over the run of a training that does not react, and then ends the process. */
+  /**
+   * Gives the run back to the master because its training does not respond, and then exits the
+   * process.
+   */
   private void handOverAndExit(String why) {
     terminalEventAppended = true;
     log(Level.ERROR, "the training hangs; handing over the run and ending the process: " + why);
@@ -284,7 +303,7 @@ final class AttemptController implements TrainingSessionListener {
 
   private void log(Level level, String message) {
     if (script) {
-      // The lines of its run are numbered by the script's host alone.
+      // Only ScriptHost may write to the log of a script's run, because it numbers the lines.
       LOG.debug("script {}: {}", ownership.runId(), message);
       return;
     }

@@ -13,9 +13,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters that all workers of a run train together. They are copied from the owner's network
- * when a helper first needs them, and return into it after each of the owner's tasks. Only the
- * training thread uses it.
+ * Holds the parameters that all workers of a run train together, and merges each worker's changes
+ * into them. It lives on the run's owner. The parameters are first copied from the owner's network,
+ * and are copied back into it after each of the owner's own tasks. Only the training thread uses
+ * this class.
  */
 public final class ParameterServer {
   private final Network network;
@@ -25,8 +26,8 @@ public final class ParameterServer {
   private long assignedItems;
 
   /**
-   * @param rateAfterItems gives the learning rate so many items after the last counted batch, for a
-   *     {@link Pace.TaskSize#rateFactor}
+   * @param rateAfterItems computes the learning rate from the number of items since the last
+   *     reported batch and a {@link Pace.TaskSize#rateFactor}
    */
   ParameterServer(Network network, DoubleBinaryOperator rateAfterItems) {
     this.network = network;
@@ -40,15 +41,19 @@ public final class ParameterServer {
     return parameters;
   }
 
-  /** A helper cannot compute these itself, because it has only a part of the data. */
+  /**
+   * Returns the weights of the classes. A helper cannot compute them, because it has only a part of
+   * the data.
+   */
   public Optional<float[]> classWeights() {
     return network.classWeights();
   }
 
   /**
-   * Creates a task with the learning rates of the time at which it will run.
+   * Creates a task for a worker. Its learning rates are those that the schedule will have reached
+   * when the task runs.
    *
-   * @param tasksBefore the tasks that its worker must finish first
+   * @param tasksBefore how many tasks the worker must finish first
    */
   public LocalTask newTask(List<PartSpan> spans, Pace.TaskSize size, int tasksBefore) {
     LocalTask task = new LocalTask(spans, assignedItems, learningRates(size, tasksBefore));
@@ -63,13 +68,19 @@ public final class ParameterServer {
         .toList();
   }
 
-  /** Adds the result of a helper's task with this weight, and counts its items. */
+  /**
+   * Adds a helper's change of the parameters, multiplied by the weight, and records the items that
+   * it trained on.
+   */
   public void merge(QuantizedDelta delta, double weight, int items, ShardMetrics metrics) {
     delta.addTo(parameters(), (float) weight);
     trained.add(items, metrics);
   }
 
-  /** Adds how the owner's network has moved from {@code start}, and counts the items. */
+  /**
+   * Does the same for the owner, whose change is the difference between its network and {@code
+   * start}.
+   */
   void mergeOwn(FloatArray start, double weight, int items, ShardMetrics metrics) {
     FloatArray shared = parameters();
     FloatArray own = network.liveState().parameters();
@@ -98,7 +109,7 @@ public final class ParameterServer {
     return parameters != null;
   }
 
-  /** Frees the parameters, and forgets the items that were not counted. */
+  /** Frees the parameters, and discards the metrics that have not been reported yet. */
   void release() {
     if (parameters != null) {
       parameters.release();

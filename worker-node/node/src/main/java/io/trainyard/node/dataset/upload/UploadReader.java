@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Takes and reads the files of uploads. Blocking. Safe for use by any thread. */
+/**
+ * Moves uploaded files into a staging folder, and parses them into a dataset with a preview.
+ * Blocking and thread-safe.
+ */
 record UploadReader(
     UploadParser uploadParser,
     StagingDirectories stagingDirectories,
@@ -39,7 +42,10 @@ record UploadReader(
     }
   }
 
-  /** Reads the files. Leaves nothing behind if that fails, and changes no earlier result. */
+  /**
+   * Parses the files. If that fails, its temporary files are deleted. Earlier results for the same
+   * files stay valid.
+   */
   @SuppressWarnings("try") // The entry only shows that an upload is being read.
   UploadItems read(UploadFiles files) {
     StagingDirectory directory = files.directory().createInner();

@@ -20,9 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds owned attempts that have lost their owner: its supervisor reported its end, a newer process
- * of the same worker has started, it is silent, or it did not stop in time. For one thread, except
- * {@link #onWorkerExit}.
+ * Finds the attempts whose worker is lost. A worker is lost if:
+ *
+ * <ul>
+ *   <li>its supervisor has reported that the process ended,
+ *   <li>a newer process of the same worker has started,
+ *   <li>it has stopped sending heartbeats, or
+ *   <li>it has not paused or cancelled its run in time.
+ * </ul>
+ *
+ * <p>Only {@link #onWorkerExit} is thread-safe.
  */
 final class LostAttemptDetector {
   private final HeartbeatMonitor heartbeats;
@@ -32,7 +39,9 @@ final class LostAttemptDetector {
   private final Map<String, HeartbeatMonitor.ProbeTime> silentScripts = new HashMap<>();
   private final long startOffset;
 
-  /** Remembers all current owners until their first heartbeat. */
+  /**
+   * Notes the workers that own an attempt now, to see later which of them never sent a heartbeat.
+   */
   LostAttemptDetector(HeartbeatMonitor heartbeats, WorkerRegistry workers, RunRegistry registry) {
     this.heartbeats = heartbeats;
     this.workers = workers;
@@ -45,7 +54,10 @@ final class LostAttemptDetector {
     }
   }
 
-  /** A supervisor reports an exit. Safe for use by any thread; ignores old processes. */
+  /**
+   * Handles a supervisor's report that a worker process has ended. Reports about older processes of
+   * that worker are ignored.
+   */
   void onWorkerExit(String workerId, long pid, RunRegistry registry) {
     RunRegistry.WorkerProcess newest = registry.workers().get(workerId);
     if (newest != null && newest.pid() == pid) {
@@ -84,7 +96,7 @@ final class LostAttemptDetector {
           isClusterRestart(owned) ? EndReasons.CLUSTER_RESTARTED : EndReasons.WORKER_RESTARTED);
     }
     if (isSilent(registry.find(runId).orElseThrow(), owned)) {
-      // After a restart of everything, the workers may take longer to start than silence lasts.
+      // After a restart of the cluster, workers may need longer to start than the timeout allows.
       boolean restarted = isClusterRestart(owned) && workers.countUp() == 0;
       return Optional.of(restarted ? EndReasons.CLUSTER_RESTARTED : EndReasons.NO_HEARTBEATS);
     }
@@ -97,7 +109,8 @@ final class LostAttemptDetector {
   }
 
   /**
-   * No other worker can continue a script that has started, so waiting for this one costs little.
+   * Returns whether the worker has stopped sending heartbeats. A running script gets more time,
+   * because no other worker could continue it.
    */
   private boolean isSilent(Run run, RunPhase.Owned owned) {
     boolean silent = heartbeats.isSilent(owned.owner(), owned.claimedOffset());
@@ -116,8 +129,8 @@ final class LostAttemptDetector {
   }
 
   /**
-   * The attempt was claimed before this master started, and its owner has sent no heartbeat since:
-   * the whole cluster was restarted.
+   * Returns whether the whole cluster seems to have been restarted: the attempt was claimed before
+   * this master started, and its worker has sent no heartbeat since.
    */
   private boolean isClusterRestart(RunPhase.Owned owned) {
     return owned.claimedOffset() <= startOffset && silentSinceStart.contains(owned.owner());

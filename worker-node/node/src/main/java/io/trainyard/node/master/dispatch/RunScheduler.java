@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens attempts on free slots and sends their tasks. For one thread; never blocks. */
+/**
+ * Assigns queued runs to workers. {@link QueueAssignment} chooses the workers; this class appends
+ * an AttemptOpened event for each choice, and then sends the worker a task. It never blocks, and is
+ * not thread-safe.
+ */
 final class RunScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(RunScheduler.class);
 
@@ -40,9 +44,12 @@ final class RunScheduler {
   }
 
   /**
-   * After a worker has declined, waits for a heartbeat that was sent after it had read its own
-   * Declined. The same holds for the worker that the attempt was opened for: if its partitions have
-   * moved, another worker declines in its place.
+   * Notes which workers have declined a task. Such a worker gets no new task until its heartbeat
+   * shows that it has applied the Declined event, because older heartbeats may report slots that
+   * are not free.
+   *
+   * <p>The worker that the task was meant for is noted, too. It is a different one if Kafka has
+   * moved its partitions.
    */
   void onJournalEntry(JournalEntry entry, RunRegistry registry) {
     if (entry.event() instanceof JournalEvent.Declined declined) {
@@ -70,7 +77,9 @@ final class RunScheduler {
     return QueueAssignment.freeSlots(registry, availableWorkers());
   }
 
-  /** How many slots have no run, also if a heartbeat does not show it yet. */
+  /**
+   * Counts the slots without a run according to the journal, which can be ahead of the heartbeats.
+   */
   int countUnassignedSlots(RunRegistry registry) {
     return QueueAssignment.unassignedSlots(registry, availableWorkers()).values().stream()
         .mapToInt(slots -> Math.max(0, slots))
@@ -94,7 +103,9 @@ final class RunScheduler {
         openedAt -> send(attempt, openedAt, failure, earlier, continuedEpoch));
   }
 
-  /** Sends the task once the journal has confirmed that the AttemptOpened counts. */
+  /**
+   * Sends the task to the worker. Called after the journal has accepted the AttemptOpened event.
+   */
   private void send(
       QueueAssignment.PlannedAttempt attempt,
       long openedAt,

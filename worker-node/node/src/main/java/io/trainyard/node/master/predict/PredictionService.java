@@ -42,11 +42,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Classifies items with stored models. Blocking; safe for use by any thread. */
+/**
+ * Makes predictions with stored models, on the master. It finds the model, prepares each item in
+ * the same way as the training data, and runs the network. Blocking and thread-safe.
+ */
 public final class PredictionService implements Predictor {
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** This limits memory, because an LSTM stores its state after each row. */
+  /**
+   * The most numbers in one item. It limits the memory of an LSTM, which stores its state after
+   * each row.
+   */
   private static final int MAX_ITEM_SIZE = 1_000_000;
 
   private final Supplier<RunRegistry> registry;
@@ -76,8 +82,8 @@ public final class PredictionService implements Predictor {
 
   /**
    * @param manifests finds the manifest of a dataset by its id, or throws DATASET_NOT_FOUND
-   * @param nativeThread the only thread that uses the native libraries, which keep much memory for
-   *     each thread
+   * @param nativeThread runs all calls of the native libraries, because these allocate much memory
+   *     for each thread that calls them
    */
   public PredictionService(
       Supplier<RunRegistry> registry,
@@ -126,7 +132,7 @@ public final class PredictionService implements Predictor {
       return new SimilarPictures(trained.datasetId(), List.of());
     }
     DatasetManifest manifest = manifests.apply(trained.datasetId());
-    // Only the frozen encoder has stored embeddings.
+    // The stored embeddings come from the encoder before fine-tuning, so use that one here.
     float[] numbers = networks.embed(embedding, prepare(open, item).content());
     List<Split> pooled =
         Boolean.TRUE.equals(manifest.testDrawn())
@@ -220,7 +226,7 @@ public final class PredictionService implements Predictor {
     return open.toList(List.of(), notes, millisecondsSince(start));
   }
 
-  /** Returns notes about the items. */
+  /** Passes all items to the sink, and returns the warnings that came up while reading them. */
   private static List<String> read(
       Items items, ItemPreparer preparer, List<String> classes, ItemSink sink) throws IOException {
     if (items instanceof Items.Table table) {

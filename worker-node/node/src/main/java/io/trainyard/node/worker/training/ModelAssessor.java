@@ -93,7 +93,7 @@ record ModelAssessor(
   }
 
   /**
-   * Adds the calibration and the detection of unfamiliar items. If that fails, the model is
+   * Calibrates the probabilities and fits the novelty detector. If that fails, the model is
    * returned unchanged.
    */
   static TrainedModel calibrate(
@@ -112,8 +112,8 @@ record ModelAssessor(
   }
 
   /**
-   * Returns empty if the assessment fails, because that must not cost a model that took hours to
-   * train.
+   * Returns empty if the assessment fails, so that a model that took hours to train is still
+   * stored.
    */
   private Optional<Assessor.Result> assessHeldOut(
       TrainedModel model,
@@ -142,8 +142,8 @@ record ModelAssessor(
   }
 
   /**
-   * Counts a step and throws only on an immediate stop, so that a finished model is still saved
-   * after a milder request.
+   * Reports progress, and throws if an immediate stop was requested. After other stop requests, the
+   * finished model is still saved.
    */
   static void step(TrainingControl control) {
     control.countStep();
