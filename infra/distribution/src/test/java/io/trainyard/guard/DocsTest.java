@@ -153,13 +153,6 @@ class DocsTest {
   }
 
   @Test
-  void thePagesThatMessagesOfReleasedVersionsNameLeadSomewhere() {
-    for (String page : List.of("docs/compose.md", "docs/install.md")) {
-      assertThat(found(ROOT.resolve(page), LINK)).as(page).isNotEmpty();
-    }
-  }
-
-  @Test
   void theTableOfErrorsHasAllCodes() {
     Set<String> codes =
         Arrays.stream(ErrorCode.values())

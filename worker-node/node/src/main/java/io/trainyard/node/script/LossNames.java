@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises the losses among the metrics of a script, unless its settings name them.
- * docs/reference/scripts.md states the rule.
+ * docs/reference/scripts.md gives examples.
  */
 public record LossNames(@Nullable String training, @Nullable String validation) {
   private static final String TRAINING_KEY = "trainyard.loss";

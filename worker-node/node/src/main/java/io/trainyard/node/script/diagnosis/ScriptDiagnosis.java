@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Names what keeps the network of a script from learning. docs/reference/scripts.md has the rules.
+ * Names what keeps the network of a script from learning. docs/decisions/0054-scripts.md has the
+ * rules.
  */
 public final class ScriptDiagnosis {
   private final ScriptEvidence evidence;
