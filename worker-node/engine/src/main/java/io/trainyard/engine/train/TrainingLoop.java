@@ -53,10 +53,7 @@ public final class TrainingLoop implements RunningTraining {
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceMonitor divergence;
 
-  /**
-   * How long the helpers trained on the current epoch while this worker was still validating the
-   * previous one.
-   */
+  /** How long helpers trained on this epoch while the owner validated the previous one. */
   private long headStartNanos;
 
   private double headStartSeconds;
@@ -297,10 +294,7 @@ public final class TrainingLoop implements RunningTraining {
     return Optional.empty();
   }
 
-  /**
-   * Validates the epoch. Meanwhile the helpers start the next epoch or, after the last one, predict
-   * the test items.
-   */
+  /** Meanwhile, helpers start the next epoch, or predict the test items after the last one. */
   private Optional<EvaluationResult> validateBesideHelpers() throws IOException {
     boolean isLast = tracker.isInLastPlannedEpoch();
     if (isLast && !job.keepsBest()) {
@@ -337,10 +331,7 @@ public final class TrainingLoop implements RunningTraining {
     return testBestEpoch(best);
   }
 
-  /**
-   * Restores the best epoch's parameters and tests them. The optimizer keeps its state from the
-   * last epoch.
-   */
+  /** Tests the best epoch's parameters. The optimizer keeps its state from the last epoch. */
   private TrainingOutcome testBestEpoch(FloatArray parameters) throws IOException {
     listener.beforeBestEpochRestored(this);
     evaluator.discardValidationPredictions();
@@ -386,10 +377,7 @@ public final class TrainingLoop implements RunningTraining {
         List.of());
   }
 
-  /**
-   * Checks for a stop and reports a sign of life. A round with helpers can take minutes, and would
-   * otherwise look like a hang.
-   */
+  /** Also reports progress, because a round with helpers can take minutes and is no hang. */
   private boolean isStoppedWithinRound() {
     listener.stepDone(TrainingPhase.TRAIN);
     return isStopped();
