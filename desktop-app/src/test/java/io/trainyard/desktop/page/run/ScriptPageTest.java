@@ -127,7 +127,8 @@ class ScriptPageTest {
   @Test
   void saysWhereTheFilesAreThatTheRunLacks() throws Exception {
     UnsentFiles unsent =
-        new UnsentFiles("lab", "/scripts/s", 3, 3_000_000, List.of("last.pt", ".env"));
+        new UnsentFiles(
+            "lab", "/scripts/" + "s".repeat(70), 3, 3_000_000, List.of("last.pt", ".env"));
     RunView run =
         SampleScripts.run(
             "s", RunState.SUCCEEDED, json -> json.withObject("/script").putPOJO("unsent", unsent));
@@ -138,7 +139,8 @@ class ScriptPageTest {
         page ->
             assertThat(((Label) page.lookup("#unsent-files")).getText())
                 .startsWith("3 files with 3")
-                .endsWith("stayed on lab, in /scripts/s: last.pt, .env and 1 more"));
+                .endsWith(
+                    "stayed on lab, in /scripts/" + "s".repeat(70) + ": last.pt, .env and 1 more"));
   }
 
   @Test

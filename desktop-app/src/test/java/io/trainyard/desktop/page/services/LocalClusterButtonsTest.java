@@ -35,6 +35,6 @@ class LocalClusterButtonsTest {
             null);
 
     assertThat(LocalClusterButtons.stopWarning(new Translations(Language.ENGLISH), status))
-        .contains(sentence, "Queued scripts on this computer end");
+        .contains(sentence, "Scripts that this computer runs for the queue end");
   }
 }

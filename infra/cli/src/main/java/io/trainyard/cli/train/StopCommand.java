@@ -24,6 +24,6 @@ public final class StopCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     String runId = RunLookup.find(context.client(), run).runId();
-    return new SubmitAndFollow(context, how).run((client, view) -> client.runs().stop(runId));
+    return new SubmitAndFollow(context, how).stop(runId);
   }
 }

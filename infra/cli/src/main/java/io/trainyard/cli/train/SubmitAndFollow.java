@@ -142,6 +142,27 @@ final class SubmitAndFollow {
     }
   }
 
+  /** Shows only the result, because the run's earlier events would read like a restart. */
+  int stop(String runId) throws InterruptedException {
+    if (options.json()) {
+      return run((client, view) -> client.runs().stop(runId));
+    }
+    context.client().runs().stop(runId);
+    context.terminal().print("Run " + runId + " stops early. Its model is kept and tested.");
+    if (options.detach()) {
+      return ExitCode.OK;
+    }
+    try (RunFollower follower =
+        new RunFollower(context.client(), runId, event -> {}, CONTACT_TIMEOUT)) {
+      Optional<RunView> ended = Optional.empty();
+      while (ended.isEmpty()) {
+        ended = follower.awaitEnd(CONTACT_TIMEOUT);
+      }
+      view().finished(ended.get(), null, null);
+      return ended.get().state() == RunState.SUCCEEDED ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+  }
+
   private @Nullable Improvement improvement(TrainyardClient client, RunView run) {
     try {
       return compares && run.state() == RunState.SUCCEEDED

@@ -25,6 +25,6 @@ public record UnsentFiles(
   }
 
   private static String shown(String text) {
-    return Words.printable(ScriptLimits.shortened(text, MAX_LENGTH));
+    return Words.safe(ScriptLimits.shortened(text, MAX_LENGTH));
   }
 }

@@ -40,9 +40,7 @@ public record ScriptPermission(List<String> people, boolean needsSandbox, List<F
             "The host, admins and lending computers can pose as anyone. So allowing scripts trusts all of them with this computer, and gives the named people control of the cluster.");
   }
 
-  /**
-   * @param home the folder for one cluster, so that no permission carries over to another
-   */
+  /** Takes the folder of one cluster, so that no permission carries over to another. */
   public static Path file(Path home) {
     return home.resolve("allowed-scripts");
   }

@@ -12,7 +12,6 @@ public final class ColumnPreviews {
   private ColumnPreviews() {}
 
   public static ColumnPreview of(TableColumn column) {
-    ColumnProfile profile = column.profile();
     NumericColumnFormat syntax = column.syntax();
     boolean measured = syntax != null && syntax != NumericColumnFormat.YES_NO;
 

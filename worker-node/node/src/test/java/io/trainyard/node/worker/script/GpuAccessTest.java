@@ -22,7 +22,8 @@ class GpuAccessTest {
 
   @BeforeEach
   void makeDevices() throws IOException {
-    for (String name : "sda kfd dri/renderD128 nvidiactl nvidia-uvm nvidia1 nvidia3".split(" ")) {
+    for (String name :
+        List.of("sda", "kfd", "dri/renderD128", "nvidiactl", "nvidia-uvm", "nvidia1", "nvidia3")) {
       Files.createDirectories(dev.resolve(name));
     }
     FakePrograms.write(programs.resolve("nvidia-smi"), "echo '    Minor Number     : 3'");
