@@ -78,6 +78,7 @@
     <!-- The one that DJL's tokenizers bring. -->
     <jna.version>5.14.0</jna.version>
     <picocli.version>4.7.7</picocli.version>
+    <okhttp.version>5.5.1</okhttp.version>
     <failsafe.version>3.3.2</failsafe.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <juniversalchardet.version>2.5.2</juniversalchardet.version>

@@ -12,7 +12,7 @@
 
   <artifactId>client</artifactId>
   <name>Trainyard :: client</name>
-  <description>REST and SSE client of a Trainyard cluster, on the JDK's own HTTP client.</description>
+  <description>REST and SSE client of a Trainyard cluster, on OkHttp.</description>
 
   <dependencyManagement>
     <dependencies>
@@ -30,6 +30,14 @@
     <dependency>
       <groupId>io.trainyard</groupId>
       <artifactId>contract</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp-jvm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp-sse</artifactId>
     </dependency>
   </dependencies>
 

@@ -1,6 +1,5 @@
 package io.trainyard.desktop;
 
-import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.desktop.shell.DesktopApp;
 import io.trainyard.desktop.shell.Screenshots;
@@ -22,7 +21,6 @@ public final class DesktopMain {
   private DesktopMain() {}
 
   public static void main(String[] args) {
-    Downloader.allowProxyPasswords();
     if (args.length == 2 && args[0].equals("--screenshots")) {
       Screenshots.request(Path.of(WideArguments.of(DesktopMain.class, args)[1]));
     }

@@ -1,6 +1,6 @@
 package io.trainyard.desktop.task;
 
-import io.trainyard.localcluster.process.DaemonThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,7 +36,7 @@ public final class TaskRunner implements AutoCloseable {
   }
 
   private static Thread thread(Runnable work) {
-    return DaemonThreads.named("task-" + COUNT.incrementAndGet()).newThread(work);
+    return DaemonThreads.unstarted("task-" + COUNT.incrementAndGet(), work);
   }
 
   /** The tasks in the status bar, oldest first. */

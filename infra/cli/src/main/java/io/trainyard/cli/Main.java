@@ -26,7 +26,6 @@ import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.window.DesktopCommand;
 import io.trainyard.cli.worker.WorkerCommand;
-import io.trainyard.contract.download.Downloader;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.windows.WideArguments;
 import java.time.Clock;
@@ -64,14 +63,12 @@ public final class Main implements Callable<Integer> {
 
   public static void main(String[] given) {
     String[] args = WideArguments.of(Main.class, given);
-    Downloader.allowProxyPasswords();
     Console console = Console.ofThisProcess();
     boolean windowOnly = List.of(args).equals(List.of("desktop")) || args.length == 0;
     int exitCode =
         windowOnly && DesktopCommand.canOpen(console)
             ? openWindow(console)
             : execute(console, args);
-    HttpClientThreads.stop(Thread.getAllStackTraces().keySet());
     System.exit(exitCode);
   }
 

@@ -35,6 +35,7 @@ class ArchitectureTest {
     "io.netty..",
     "io.lettuce..",
     "com.datastax..",
+    "okhttp3..",
     "java.net.http.."
   };
 
@@ -194,6 +195,8 @@ class ArchitectureTest {
       classes()
           .that()
           .resideInAPackage("io.trainyard.contract..")
+          .and()
+          .resideOutsideOfPackages("..contract.download..", "..contract.internal.http..")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
@@ -205,6 +208,15 @@ class ArchitectureTest {
               "de.siegmar.fastcsv..",
               "org.mozilla.universalchardet..",
               "org.jspecify..");
+
+  @ArchTest
+  static final ArchRule onlyTheClientAndDownloadsUseOkHttp =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.trainyard.client..", "..download..", "..internal.http..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("okhttp3..", "okio..");
 
   @ArchTest
   static final ArchRule theSimdLayersUseOnlyTheJdk =

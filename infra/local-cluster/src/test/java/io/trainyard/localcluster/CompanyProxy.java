@@ -104,7 +104,12 @@ public final class CompanyProxy implements AutoCloseable {
       }
       connection.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(UTF_8));
       try (Socket opened = tls.getSocketFactory().createSocket(connection, null, true)) {
-        String path = head(opened).replaceFirst("(?s)\\S+ (\\S+).*", "$1");
+        String request = head(opened);
+        if (request.contains(expected)) {
+          answer(opened, "400 The site has received the login of the proxy", new byte[0]);
+          return;
+        }
+        String path = request.replaceFirst("(?s)\\S+ (\\S+).*", "$1");
         requests.add(path);
         answer(
             opened,

@@ -3,7 +3,6 @@ package io.trainyard.client;
 import io.trainyard.client.NewDataset.Content;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
-import io.trainyard.client.http.CountedBody;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ChunkMap;
@@ -23,7 +22,6 @@ import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
-import java.io.FileNotFoundException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,9 +90,7 @@ public final class DatasetsClient {
   }
 
   private static Call upload(Route route, NewDataset dataset, TransferProgress progress) {
-    Multipart form = form(dataset);
-    CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
-    return Call.of(route).body(form.mediaType(), body).within(UPLOADING);
+    return Call.of(route).form(form(dataset), progress).within(UPLOADING);
   }
 
   /** All uploads that are neither published nor discarded. */
@@ -144,21 +140,16 @@ public final class DatasetsClient {
           ErrorCode.INVALID_REQUEST, "One version can add at most 1,000 files. Add them in parts.");
     }
     Multipart form = new Multipart().json("changes", changes);
-    try {
-      for (int part = 0; part < files.size(); part++) {
-        addItems(form, files.get(part), part, changes);
-      }
-    } catch (FileNotFoundException e) {
-      throw new TrainyardException(ErrorCode.INVALID_REQUEST, missing(e), e);
+    for (int part = 0; part < files.size(); part++) {
+      addItems(form, files.get(part), part, changes);
     }
-    CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
-    Call call = Call.of(Route.DATASET_VERSION_ADD, base).body(form.mediaType(), body);
+
+    Call call = Call.of(Route.DATASET_VERSION_ADD, base).form(form, progress);
     return calls.json(call.asRepeatable().within(UPLOADING), VersionAnswer.class);
   }
 
   /** A file in the folder of its class is named with that folder, as in the first version. */
-  private static void addItems(Multipart form, Path file, int part, VersionRequest changes)
-      throws FileNotFoundException {
+  private static void addItems(Multipart form, Path file, int part, VersionRequest changes) {
     Path parent = file.toAbsolutePath().getParent();
     String folder = parent == null ? "" : String.valueOf(parent.getFileName());
     if (Files.isRegularFile(file)
@@ -243,15 +234,13 @@ public final class DatasetsClient {
     try {
       addFiles(form, dataset.content());
       return form;
-    } catch (FileNotFoundException e) {
-      throw new TrainyardException(ErrorCode.INVALID_REQUEST, missing(e), e);
     } catch (UncheckedIOException e) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, "A folder cannot be read: " + e.getMessage() + ".", e);
     }
   }
 
-  private static void addFiles(Multipart form, Content content) throws FileNotFoundException {
+  private static void addFiles(Multipart form, Content content) {
     if (content instanceof Content.Idx idx) {
       form.file("trainImages", idx.training().images());
       form.file("trainLabels", idx.training().labels());
@@ -272,19 +261,11 @@ public final class DatasetsClient {
     }
   }
 
-  private static void addFileOrFolder(Multipart form, String part, Path given)
-      throws FileNotFoundException {
+  private static void addFileOrFolder(Multipart form, String part, Path given) {
     if (Files.isDirectory(given)) {
       form.folder(part, given.toAbsolutePath().normalize());
     } else {
       form.file(part, given);
     }
-  }
-
-  /** The HTTP client appends "not found" to the path. */
-  private static String missing(FileNotFoundException failure) {
-    return "There is no file "
-        + String.valueOf(failure.getMessage()).replaceFirst(" not found$", "")
-        + ".";
   }
 }

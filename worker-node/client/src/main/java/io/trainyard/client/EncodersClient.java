@@ -2,15 +2,12 @@ package io.trainyard.client;
 
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
-import io.trainyard.client.http.CountedBody;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import java.io.FileNotFoundException;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -48,16 +45,9 @@ public final class EncodersClient {
   /** Sends a local copy of one of the encoder's files; the master checks its hash. */
   public EncoderView upload(
       String encoder, WeightsFile file, Path copy, TransferProgress progress) {
-    try {
-      CountedBody body = new CountedBody(BodyPublishers.ofFile(copy), file.bytes(), progress);
-      Call call =
-          Call.of(Route.ENCODER_FILE_STORE, encoder, file.name())
-              .body("application/octet-stream", body);
-      return calls.json(call.asRepeatable().within(UPLOADING), EncoderView.class);
-    } catch (FileNotFoundException e) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, copy + " does not exist or cannot be read.", e);
-    }
+
+    Call call = Call.of(Route.ENCODER_FILE_STORE, encoder, file.name()).file(copy, progress);
+    return calls.json(call.asRepeatable().within(UPLOADING), EncoderView.class);
   }
 
   /** Saves a stored file. The target is created or replaced only if the hash is right. */

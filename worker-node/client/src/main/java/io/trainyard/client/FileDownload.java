@@ -2,7 +2,6 @@ package io.trainyard.client;
 
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
-import io.trainyard.client.http.Refusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.Digests;
@@ -10,9 +9,6 @@ import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +16,8 @@ import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.UUID;
+import okhttp3.Headers;
+import okhttp3.Response;
 
 /**
  * Downloads a file. The data first goes to a temporary file in the destination's folder, which gets
@@ -27,7 +25,6 @@ import java.util.UUID;
  */
 record FileDownload(Calls calls, Call call, Check check, TransferProgress progress) {
   private static final int BUFFER = 64 * 1024;
-  private static final int MAX_PROBLEM_BYTES = 64 * 1024;
 
   /** Checks a complete download before it gets its final name. */
   @FunctionalInterface
@@ -37,14 +34,10 @@ record FileDownload(Calls calls, Call call, Check check, TransferProgress progre
   }
 
   /** Saves the file and returns the headers of the answer. */
-  HttpHeaders saveTo(Path destination) {
-    HttpResponse<InputStream> answer = calls.exchange(call, BodyHandlers.ofInputStream());
-    try (InputStream body = answer.body()) {
-      if (answer.statusCode() != 200) {
-        throw Refusal.of(call, answer, body.readNBytes(MAX_PROBLEM_BYTES));
-      }
-      long total = answer.headers().firstValueAsLong("Content-Length").orElse(-1);
-      store(body, total, destination.toAbsolutePath());
+  Headers saveTo(Path destination) {
+    try (Response answer = calls.open(call)) {
+      store(
+          answer.body().byteStream(), answer.body().contentLength(), destination.toAbsolutePath());
       return answer.headers();
     } catch (IOException e) {
       throw new TrainyardException(

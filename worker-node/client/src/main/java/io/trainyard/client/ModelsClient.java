@@ -2,7 +2,6 @@ package io.trainyard.client;
 
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
-import io.trainyard.client.http.CountedBody;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.SampleList;
@@ -25,10 +24,7 @@ import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.SimilarPictures;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +33,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import okhttp3.Headers;
 import org.jspecify.annotations.Nullable;
 
 /** Requests about models. Blocking; thread-safe; failures are TrainyardExceptions. */
@@ -219,17 +217,13 @@ public final class ModelsClient {
 
   /** The training pictures that are most like a picture. */
   public SimilarPictures similar(String model, PictureFile picture) {
-    Call call =
-        Call.of(Route.MODEL_SIMILAR, model)
-            .body(picture.mediaType(), BodyPublishers.ofByteArray(picture.bytes()));
+    Call call = Call.of(Route.MODEL_SIMILAR, model).bytes(picture.mediaType(), picture.bytes());
     return calls.json(call.within(PREDICTION).asRepeatable(), SimilarPictures.class);
   }
 
   /** A sound file of any format as a model of sounds hears it. */
   public HeardClip clip(String model, byte[] file) {
-    Call call =
-        Call.of(Route.MODEL_CLIP, model)
-            .body("application/octet-stream", BodyPublishers.ofByteArray(file));
+    Call call = Call.of(Route.MODEL_CLIP, model).bytes("application/octet-stream", file);
     return calls.json(call.within(PREDICTION).asRepeatable(), HeardClip.class);
   }
 
@@ -251,14 +245,17 @@ public final class ModelsClient {
    */
   public PredictionList predictPictures(
       String model, List<Path> pictures, Invert invert, Fit fit, int top) {
+    if (pictures.isEmpty()) {
+      throw new TrainyardException(ErrorCode.INVALID_REQUEST, "Send at least one picture.");
+    }
     Multipart form = new Multipart();
-    pictures.forEach(picture -> addFile(form, "pictures", picture));
+    pictures.forEach(picture -> form.file("pictures", picture));
     Call call =
         predictions(model)
             .query("top", top)
             .query("invert", invert.name().toLowerCase(Locale.ROOT))
             .query("fit", fit.name().toLowerCase(Locale.ROOT))
-            .body(form.mediaType(), form.publisher());
+            .form(form, TransferProgress.NONE);
     return calls.json(call, PredictionList.class);
   }
 
@@ -294,9 +291,9 @@ public final class ModelsClient {
   private PredictionList saveTable(
       String model, Path table, Path target, TransferProgress progress) {
     Call call = tablePredictions(model, table, progress).header("Accept", "text/csv");
-    HttpHeaders headers =
+    Headers headers =
         new FileDownload(calls, call, (file, hash) -> {}, TransferProgress.NONE).saveTo(target);
-    String summary = headers.firstValue(PredictionList.HEADER).orElse("{}");
+    String summary = Objects.requireNonNullElse(headers.get(PredictionList.HEADER), "{}");
     try {
       return NewerJson.read(summary.getBytes(StandardCharsets.UTF_8), PredictionList.class);
     } catch (IOException e) {
@@ -310,10 +307,9 @@ public final class ModelsClient {
     if (Files.isDirectory(table)) {
       form.folder("table", table);
     } else {
-      addFile(form, "table", table);
+      form.file("table", table);
     }
-    CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
-    return predictions(model).body(form.mediaType(), body);
+    return predictions(model).form(form, progress);
   }
 
   private Call predictions(String model) {
@@ -327,15 +323,6 @@ public final class ModelsClient {
       asked = asked.query(name, options.get(name));
     }
     return asked;
-  }
-
-  private static void addFile(Multipart form, String part, Path file) {
-    try {
-      form.file(part, file);
-    } catch (FileNotFoundException e) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, file + " does not exist or cannot be read.", e);
-    }
   }
 
   private Prediction sendPrediction(Call call) {

@@ -9,7 +9,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -64,7 +63,7 @@ public record PictureFile(byte[] bytes, Invert invert, Fit fit) {
   Call sentWith(Call call) {
     return call.query("invert", invert.name().toLowerCase(Locale.ROOT))
         .query("fit", fit.name().toLowerCase(Locale.ROOT))
-        .body(mediaType(), BodyPublishers.ofByteArray(bytes));
+        .bytes(mediaType(), bytes);
   }
 
   String mediaType() {

@@ -2,7 +2,6 @@ package io.trainyard.client;
 
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
-import io.trainyard.client.http.CountedBody;
 import io.trainyard.client.http.Timer;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
@@ -15,8 +14,6 @@ import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSeries;
-import java.io.FileNotFoundException;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -61,15 +58,8 @@ public final class ScriptsClient {
   }
 
   private <T> T upload(Call call, Path file, TransferProgress progress, Class<T> answer) {
-    try {
-      CountedBody body =
-          new CountedBody(BodyPublishers.ofFile(file), file.toFile().length(), progress);
-      return calls.json(
-          call.body("application/octet-stream", body).asRepeatable().within(UPLOADING), answer);
-    } catch (FileNotFoundException e) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, file + " does not exist or cannot be read.", e);
-    }
+
+    return calls.json(call.file(file, progress).asRepeatable().within(UPLOADING), answer);
   }
 
   /** Stores the zip file with a folder or with data, unless the caller has sent it before. */

@@ -6,13 +6,9 @@ import io.trainyard.client.http.OwnPortCheck;
 import io.trainyard.client.http.Timer;
 import io.trainyard.client.stream.EventStream;
 import io.trainyard.client.stream.StreamListener;
-import io.trainyard.contract.internal.tls.PinnedCertificate;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.List;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +35,7 @@ public final class TrainyardClient {
   }
 
   TrainyardClient(ClientConfig config, Timer timer, NodeCheck check) {
-    this(config, timer, check, new Calls(http(config), config, check));
+    this(config, timer, check, new Calls(config, check));
   }
 
   private TrainyardClient(ClientConfig config, Timer timer, NodeCheck check, Calls calls) {
@@ -47,21 +43,6 @@ public final class TrainyardClient {
     this.check = check;
     this.calls = calls;
     this.timer = timer;
-  }
-
-  private static HttpClient http(ClientConfig config) {
-    HttpClient.Builder builder = HttpClient.newBuilder();
-    if (config.fingerprint() != null) {
-      builder.sslContext(PinnedCertificate.contextFor(config.fingerprint()));
-    } else if (config.addresses().stream().allMatch(node -> "http".equals(node.getScheme()))) {
-      // The context is never used. Without it, the client would load TLS and all certificates.
-      builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
-    }
-    return builder
-        .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(config.connectTimeout())
-        .followRedirects(HttpClient.Redirect.NEVER)
-        .build();
   }
 
   /** Returns a client like this one that sends this name in the header User-Agent. */

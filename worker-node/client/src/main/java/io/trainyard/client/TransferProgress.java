@@ -1,6 +1,9 @@
 package io.trainyard.client;
 
-/** Receives the progress of a transfer on the connection's thread, so it must return quickly. */
+/**
+ * Receives the progress of a transfer on the thread that sends or receives, so it must return
+ * quickly.
+ */
 @FunctionalInterface
 public interface TransferProgress {
   TransferProgress NONE = (done, total) -> {};

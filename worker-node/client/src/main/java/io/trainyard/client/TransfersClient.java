@@ -2,15 +2,11 @@ package io.trainyard.client;
 
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
-import io.trainyard.client.http.CountedBody;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.contract.transfer.ImportAnswer;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -64,14 +60,9 @@ public final class TransfersClient {
 
   /** Imports an export file. Repeating the request has no further effect. */
   public ImportAnswer take(Path file, TransferProgress progress) {
-    try {
-      Multipart form = new Multipart().file("export", file);
-      CountedBody body = new CountedBody(form.publisher(), form.fileBytes(), progress);
-      Call call = Call.of(Route.IMPORT).body(form.mediaType(), body).within(IMPORTING);
-      return calls.json(call.asRepeatable(), ImportAnswer.class);
-    } catch (FileNotFoundException e) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST, file + " does not exist or cannot be read.", e);
-    }
+
+    Multipart form = new Multipart().file("export", file);
+    Call call = Call.of(Route.IMPORT).form(form, progress).within(IMPORTING);
+    return calls.json(call.asRepeatable(), ImportAnswer.class);
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.node;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.EncoderUnavailableException;
 import io.trainyard.engine.natives.VisualCppRuntime;
@@ -15,7 +15,6 @@ import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.http.WebServerStartException;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.NativeLibraries;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +36,6 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) throws InterruptedException {
-    Downloader.allowProxyPasswords();
     VisualCppRuntime.preferInstalled();
     NodeConfig config;
     try {
@@ -144,7 +142,7 @@ public final class Main {
 
   /** Waits a limited time, so that a resource that hangs does not delay the restart. */
   private static void closeAll(NodeResources nodeResources) {
-    Thread closing = NamedThreads.daemon("closing", nodeResources::close);
+    Thread closing = DaemonThreads.unstarted("closing", nodeResources::close);
     closing.start();
     try {
       closing.join(CLOSE_TIMEOUT.toMillis());

@@ -1,6 +1,6 @@
 package io.trainyard.node;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ExecutorService;
@@ -28,8 +28,7 @@ final class NodeResources implements AutoCloseable {
 
   /** Creates daemon threads, which are interrupted when the node closes. */
   ExecutorService threads(String name, int count) {
-    ExecutorService threads =
-        Executors.newFixedThreadPool(count, task -> NamedThreads.daemon(name, task));
+    ExecutorService threads = Executors.newFixedThreadPool(count, DaemonThreads.named(name));
     closeLater(name, threads::shutdownNow);
     return threads;
   }
@@ -37,7 +36,7 @@ final class NodeResources implements AutoCloseable {
   /** Creates one daemon thread that can also run tasks later. */
   ScheduledExecutorService scheduler(String name) {
     ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon(name, task));
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(name));
     closeLater(name, thread::shutdownNow);
     return thread;
   }

@@ -1,6 +1,6 @@
 package io.trainyard.node;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.store.blob.BlobGarbageCollector;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,8 +28,7 @@ final class StoreMaintenance implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> NamedThreads.daemon("store-maintenance", task));
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("store-maintenance"));
 
   /**
    * @param deletedRunRetention a short one makes the collections more frequent

@@ -1,6 +1,7 @@
 package io.trainyard.node;
 
 import io.trainyard.contract.internal.queue.ScriptWorkspaces;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.ProcessMemory;
@@ -22,7 +23,6 @@ import io.trainyard.node.worker.script.MasterSink;
 import io.trainyard.node.worker.script.ScriptBackend;
 import io.trainyard.node.worker.script.ScriptResources;
 import io.trainyard.node.worker.training.EngineTrainingBackend;
-import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -80,8 +80,7 @@ final class WorkerNode {
                     shared.telemetry(),
                     shared.meters(),
                     shared.clock(),
-                    Executors.newSingleThreadExecutor(
-                        task -> NamedThreads.daemon("checkpoint", task)),
+                    Executors.newSingleThreadExecutor(DaemonThreads.named("checkpoint")),
                     shared.stores().exchange(),
                     shared.weights()),
                 warm.join(),
@@ -119,7 +118,7 @@ final class WorkerNode {
     worker.open();
     if (config.demandFile().isPresent()) {
       // This comes last, because the start uses all cores and storing a first dataset does not.
-      NamedThreads.daemon("warm-up", NativeRuntime::warmUpLayers).start();
+      DaemonThreads.start("warm-up", NativeRuntime::warmUpLayers);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.trainyard.cli.await;
 
-import io.trainyard.localcluster.process.DaemonThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

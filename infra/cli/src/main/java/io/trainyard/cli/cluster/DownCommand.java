@@ -2,6 +2,7 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
@@ -14,7 +15,6 @@ import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.FormerData;
 import java.io.IOException;
@@ -65,7 +65,7 @@ public final class DownCommand extends ProcessCommand {
     if (purge && !yes && !confirmPurge(LocalClusterDataPurge.of(home, cluster.kind()).describe())) {
       return ExitCode.USAGE;
     }
-    HomeLock starts = lockAgainstStarts(home);
+    LockFile starts = lockAgainstStarts(home);
     try (starts) {
       stop(home);
       if (purge) {
@@ -75,13 +75,13 @@ public final class DownCommand extends ProcessCommand {
     return ExitCode.OK;
   }
 
-  private HomeLock lockAgainstStarts(TrainyardHome home) throws IOException, InterruptedException {
-    Optional<HomeLock> free = HomeLock.tryAcquire(home.launchLock());
+  private LockFile lockAgainstStarts(TrainyardHome home) throws IOException, InterruptedException {
+    Optional<LockFile> free = LockFile.tryAcquire(home.launchLock());
     if (free.isPresent()) {
       return free.get();
     }
     console.errorWriter().println("Waiting for another command that starts or stops Trainyard ...");
-    return HomeLock.againstStarts(home);
+    return home.lockAgainstStarts();
   }
 
   private void purge(TrainyardHome home) throws IOException {

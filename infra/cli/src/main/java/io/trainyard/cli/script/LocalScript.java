@@ -7,6 +7,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.script.ScriptHost;
 import io.trainyard.contract.internal.script.ScriptLaunch;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.localcluster.install.SystemRequirements;
@@ -50,8 +51,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     try (ScriptHost host = ScriptHost.open(spool, run);
         Interruption interruption = new Interruption(host)) {
       run.saveIn(spool);
-      Thread earlier = new Thread(() -> deliverEarlier(spools, spool), "earlier-runs");
-      earlier.setDaemon(true);
+      Thread earlier = DaemonThreads.unstarted("earlier-runs", () -> deliverEarlier(spools, spool));
       earlier.start();
       ScriptEnd end =
           interruption.after(

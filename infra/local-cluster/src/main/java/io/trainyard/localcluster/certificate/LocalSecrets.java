@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.certificate;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -39,7 +39,7 @@ public record LocalSecrets(TrainyardHome home) {
 
   /** Replaces the secrets, but can keep the token, which the user's scripts know. */
   public void replace(boolean alsoToken) throws IOException {
-    HomeLock lock = HomeLock.acquire(home.clusterLock());
+    LockFile lock = home.lockCluster();
     try (lock) {
       endSharing();
       for (LocalClusterFolder folder : folders()) {

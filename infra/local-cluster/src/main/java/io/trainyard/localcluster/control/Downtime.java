@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
@@ -22,7 +22,7 @@ public final class Downtime implements AutoCloseable {
   private final Runnable stopping;
   private final Consumer<String> notes;
   private final InterruptedWork interrupted;
-  private final HomeLock starts;
+  private final LockFile starts;
   private DowntimeFile state = DowntimeFile.withoutJob(null);
 
   /**
@@ -38,7 +38,7 @@ public final class Downtime implements AutoCloseable {
     this.stopping = stopping;
     this.notes = notes;
     this.interrupted = new InterruptedWork(home, notes);
-    this.starts = HomeLock.againstStarts(home);
+    this.starts = home.lockAgainstStarts();
   }
 
   /** Returns when all services have stopped. This is for work that needs no rollback. */

@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.control;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.MoveCommit;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.Commit;
 import io.trainyard.localcluster.storage.Job;
@@ -31,14 +31,14 @@ public record InterruptedWork(TrainyardHome home, Consumer<String> notes) {
     if (!Files.exists(home.downtimeFile()) && !MoveCommit.isUnfinished(home)) {
       return Optional.empty();
     }
-    Optional<HomeLock> idle = HomeLock.tryAcquire(home.launchLock());
+    Optional<LockFile> idle = LockFile.tryAcquire(home.launchLock());
     if (idle.isEmpty()) {
       DowntimeFile.read(home)
           .flatMap(DowntimeFile::commit)
           .ifPresent(job -> notes.accept("A " + job.description() + " is under way."));
       return Optional.empty();
     }
-    HomeLock lock = idle.get();
+    LockFile lock = idle.get();
     try (lock) {
       return settle().map(restart -> restart.options(home));
     }

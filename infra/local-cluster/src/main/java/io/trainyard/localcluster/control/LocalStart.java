@@ -1,12 +1,12 @@
 package io.trainyard.localcluster.control;
 
 import io.trainyard.contract.internal.converter.SearchPath;
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.RedisBinary;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.mode.StartPlan;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.process.StartLog;
 import io.trainyard.localcluster.running.OnDemandWorker;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
@@ -101,7 +101,7 @@ public final class LocalStart {
   private void inTurn(Turn turn) throws IOException, InterruptedException {
     // A file lock does not separate the threads of one process.
     synchronized (LocalStart.class) {
-      HomeLock lock = HomeLock.acquire(wanted.home().launchLock(), LONGEST_TURN);
+      LockFile lock = wanted.home().lock(wanted.home().launchLock(), LONGEST_TURN);
       try (lock) {
         turn.take();
       }

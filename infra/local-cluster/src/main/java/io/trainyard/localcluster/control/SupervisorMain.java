@@ -1,7 +1,6 @@
 package io.trainyard.localcluster.control;
 
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.windows.WideArguments;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +29,7 @@ public final class SupervisorMain {
         SupervisorOptions.parse(WideArguments.of(SupervisorMain.class, args));
     try {
       // The lock is never closed: the operating system releases it when this process exits.
-      HomeLock.acquire(options.home().supervisorLock(), EXIT_OF_PREDECESSOR);
+      options.home().lock(options.home().supervisorLock(), EXIT_OF_PREDECESSOR);
     } catch (LocalClusterException e) {
       LOG.info("{}", e.getMessage());
       System.exit(ALREADY_RUNNING);

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /**
  * The data folder of one topology: the configuration, data, logs and temporary files of its
- * services. Only the process that holds the {@code HomeLock} may use it.
+ * services. Only the process that holds the lock of the cluster may use it.
  *
  * @param root such as {@code box-embedded} or {@code box-default}
  */

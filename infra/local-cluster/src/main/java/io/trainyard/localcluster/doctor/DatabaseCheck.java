@@ -2,6 +2,7 @@ package io.trainyard.localcluster.doctor;
 
 import io.trainyard.contract.cluster.DatabaseReport;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
@@ -11,7 +12,6 @@ import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.NativeCheckLaunchConfig;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.running.LocalCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ public record DatabaseCheck(TrainyardHome home, Installation installation) {
     if (!run().needsReplacing()) {
       return Optional.empty();
     }
-    HomeLock starts = HomeLock.againstStarts(home);
+    LockFile starts = home.lockAgainstStarts();
     try (starts) {
       new LocalClusterShutdown(new SupervisorClient(home)).shutDown();
       LocalCluster.cleanUp(home);

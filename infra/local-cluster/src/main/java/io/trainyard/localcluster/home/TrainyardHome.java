@@ -1,11 +1,13 @@
 package io.trainyard.localcluster.home;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.internal.supervisor.ServiceReport;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -144,6 +146,33 @@ public record TrainyardHome(Path folder) {
   /** The lock of a command or window while it replaces or launches the supervisor. */
   public Path launchLock() {
     return folder.resolve("launch.lock");
+  }
+
+  /**
+   * Takes the lock that lets only one process run a local cluster in this folder.
+   *
+   * @throws LocalClusterException if another process holds it
+   */
+  public LockFile lockCluster() throws IOException {
+    return LockFile.tryAcquire(clusterLock()).orElseThrow(this::alreadyRunning);
+  }
+
+  /** Commands that would start Trainyard by themselves wait until this lock is closed. */
+  public LockFile lockAgainstStarts() throws IOException, InterruptedException {
+    return lock(launchLock(), Duration.ofMinutes(5));
+  }
+
+  /**
+   * Takes a lock of this folder, and waits for a holder that is about to finish.
+   *
+   * @throws LocalClusterException if another process holds the lock for longer
+   */
+  public LockFile lock(Path file, Duration longest) throws IOException, InterruptedException {
+    return LockFile.acquire(file, longest).orElseThrow(this::alreadyRunning);
+  }
+
+  private LocalClusterException alreadyRunning() {
+    return new LocalClusterException("A local cluster already runs in " + folder + ".");
   }
 
   /** Exists from the start of a backup or a restore until Trainyard runs again. */

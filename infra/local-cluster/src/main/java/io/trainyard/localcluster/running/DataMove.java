@@ -2,6 +2,7 @@ package io.trainyard.localcluster.running;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
@@ -17,7 +18,6 @@ import io.trainyard.localcluster.launch.LaunchSpecFactory;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
 import io.trainyard.localcluster.mode.MoveCommit;
 import io.trainyard.localcluster.mode.MoveProgress;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.StartedProcessesFile;
 import io.trainyard.localcluster.supervise.StartFailure;
@@ -81,7 +81,7 @@ public final class DataMove {
    * @throws LocalClusterException if it failed or was cancelled; the source is then intact
    */
   public void run(Installation installation) throws IOException, InterruptedException {
-    HomeLock lock = HomeLock.acquire(home.clusterLock());
+    LockFile lock = home.lockCluster();
     try (lock) {
       report(MoveProgress.Step.PREPARE);
       LocalCluster.recover(home);

@@ -1,7 +1,9 @@
 package io.trainyard.localcluster.running;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
@@ -21,8 +23,6 @@ import io.trainyard.localcluster.port.PortGuard;
 import io.trainyard.localcluster.port.PortReservations;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.process.ChildProcess;
-import io.trainyard.localcluster.process.DaemonThreads;
-import io.trainyard.localcluster.process.HomeLock;
 import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.OrphanProcessCleanup;
 import io.trainyard.localcluster.process.StartedProcessesFile;
@@ -51,7 +51,7 @@ public final class LocalCluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCluster.class);
   private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(15);
 
-  private final @Nullable HomeLock lock;
+  private final @Nullable LockFile lock;
   private final PortReservations reservations = PortReservations.ofThisMachine();
   private final PortGuard portGuard = new PortGuard();
   private final boolean isFirstStart;
@@ -65,7 +65,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Prepares the folder and the ports, and starts nothing. */
   private LocalCluster(
-      @Nullable HomeLock lock,
+      @Nullable LockFile lock,
       TrainyardHome home,
       LocalClusterFolder folder,
       Topology topology,
@@ -133,7 +133,7 @@ public final class LocalCluster implements AutoCloseable {
   public static LocalCluster start(
       TrainyardHome home, Topology topology, RequestedPorts ports, Installation installation)
       throws IOException, InterruptedException {
-    HomeLock lock = HomeLock.acquire(home.clusterLock());
+    LockFile lock = home.lockCluster();
     try {
       // A command has done this already, with progress; a test has not.
       SystemRequirements.prepare(topology, System.getenv(), (bytes, of) -> {});
@@ -252,9 +252,9 @@ public final class LocalCluster implements AutoCloseable {
    */
   public static int cleanUp(TrainyardHome home) throws IOException, InterruptedException {
     // A supervisor that stops has deleted its file, and still holds the lock until its JVM exits.
-    HomeLock supervisor = HomeLock.acquire(home.supervisorLock(), Duration.ofSeconds(30));
+    LockFile supervisor = home.lock(home.supervisorLock(), Duration.ofSeconds(30));
     try (supervisor) {
-      HomeLock cluster = HomeLock.acquire(home.clusterLock());
+      LockFile cluster = home.lockCluster();
       try (cluster) {
         PatientFiles.delete(home.supervisorFile());
         return recover(home);

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.localcluster.process.DaemonThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;

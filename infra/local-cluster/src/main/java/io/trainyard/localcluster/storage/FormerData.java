@@ -1,12 +1,12 @@
 package io.trainyard.localcluster.storage;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.DowntimeFile;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ public record FormerData(TrainyardHome home) {
 
   /** Deletes those of the {@link #folders} to which the user has agreed. */
   public void delete(List<Path> agreed) throws IOException {
-    HomeLock idle = HomeLock.tryAcquire(home.launchLock()).orElseThrow(FormerData::busy);
+    LockFile idle = LockFile.tryAcquire(home.launchLock()).orElseThrow(FormerData::busy);
     try (idle) {
       // An unfinished restore keeps the only copy of the data in such a folder.
       if (DowntimeFile.read(home).flatMap(DowntimeFile::commit).isPresent()) {

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.storage;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.data.FileTree;
@@ -7,7 +8,6 @@ import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -102,7 +102,7 @@ public record RestoreCommit(String former) implements Commit {
       return;
     }
     Path target = folder.resolve(entry.getFileName());
-    HomeLock stopped = HomeLock.acquire(home.clusterLock());
+    LockFile stopped = home.lockCluster();
     try (stopped) {
       if (Files.isDirectory(target)) {
         PatientFiles.move(target, new LocalClusterFolder(target).aside(Clock.systemUTC()));

@@ -3,9 +3,9 @@ package io.trainyard.localcluster.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class LocalSecretsTest {
   void changesNothingWhileAClusterRuns() throws IOException {
     TrainyardHome home = TrainyardHome.open(folder);
     String token = home.token().secret();
-    HomeLock running = HomeLock.acquire(home.clusterLock());
+    LockFile running = home.lockCluster();
 
     try (running) {
       assertThatThrownBy(() -> new LocalSecrets(home).replace())

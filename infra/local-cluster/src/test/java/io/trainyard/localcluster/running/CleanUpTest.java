@@ -3,8 +3,8 @@ package io.trainyard.localcluster.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
@@ -38,7 +38,7 @@ class CleanUpTest {
 
   static final class Holder {
     public static void main(String[] args) throws IOException {
-      HomeLock lock = HomeLock.acquire(Path.of(args[0]));
+      LockFile lock = LockFile.tryAcquire(Path.of(args[0])).orElseThrow();
       try (lock) {
         System.out.println("locked");
         var unused = System.in.read();

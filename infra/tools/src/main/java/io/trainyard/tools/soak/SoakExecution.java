@@ -7,6 +7,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.stream.EventStream;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -75,12 +76,7 @@ final class SoakExecution implements AutoCloseable {
     AtomicInteger number = new AtomicInteger();
     this.schedule =
         Executors.newScheduledThreadPool(
-            THREADS,
-            task -> {
-              Thread thread = new Thread(task, "soak-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+            THREADS, task -> DaemonThreads.unstarted("soak-" + number.incrementAndGet(), task));
     this.poller = new Poller(schedule);
     this.client = cluster.client();
     this.master = cluster.master();

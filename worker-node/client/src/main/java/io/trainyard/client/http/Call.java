@@ -1,19 +1,21 @@
 package io.trainyard.client.http;
 
+import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.team.Person;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import okhttp3.MediaType;
+import okhttp3.Request;
+import okhttp3.RequestBody;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,7 @@ public record Call(
     Route route,
     String target,
     Map<String, String> headers,
-    BodyPublisher body,
+    @Nullable RequestBody body,
     Optional<Duration> timeout,
     boolean repeatable) {
 
@@ -45,7 +47,7 @@ public record Call(
         route,
         route.with(words),
         Map.of(),
-        BodyPublishers.noBody(),
+        route.method().equals("GET") ? null : RequestBody.EMPTY,
         Optional.empty(),
         route.method().equals("GET"));
   }
@@ -76,12 +78,24 @@ public record Call(
   }
 
   public Call json(Object value) {
-    return body("application/json", BodyPublishers.ofByteArray(Json.bytes(value)));
+    return bytes("application/json", Json.bytes(value));
   }
 
-  public Call body(String mediaType, BodyPublisher publisher) {
-    Call typed = header("Content-Type", mediaType);
-    return new Call(route, target, typed.headers, publisher, timeout, repeatable);
+  public Call bytes(String mediaType, byte[] content) {
+    return withBody(RequestBody.create(content, MediaType.get(mediaType)));
+  }
+
+  /** Sends a file as the body, without holding it in memory. */
+  public Call file(Path file, TransferProgress progress) {
+    return withBody(new CountedBody(Multipart.contentOf(file), 0, progress));
+  }
+
+  public Call form(Multipart form, TransferProgress progress) {
+    return withBody(form.body(progress));
+  }
+
+  private Call withBody(RequestBody content) {
+    return new Call(route, target, headers, content, timeout, repeatable);
   }
 
   /** Sets the time limit for the start of the answer. */
@@ -94,19 +108,16 @@ public record Call(
     return new Call(route, target, headers, body, timeout, true);
   }
 
-  HttpRequest at(URI node, String token, Duration usualTimeout) {
+  Request.Builder at(URI node, String token) {
     String base = node.toString().replaceAll("/+$", "");
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(base + target))
-            .method(route.method(), body)
-            .timeout(timeout.orElse(usualTimeout));
-    headers.forEach(request::setHeader);
+    Request.Builder request = new Request.Builder().url(base + target).method(route.method(), body);
+    headers.forEach(request::header);
     // The gateway of a shared cluster wants a person's token for the open routes, too.
     boolean needed = route.access() == Route.Access.TOKEN || token.startsWith(Person.TOKEN_PREFIX);
     if (needed && !token.isEmpty()) {
-      request.setHeader("Authorization", "Bearer " + token);
+      request.header("Authorization", "Bearer " + token);
     }
-    return request.build();
+    return request;
   }
 
   @Override

@@ -8,21 +8,18 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.compat.NewerJson;
+import io.trainyard.contract.internal.http.HttpAttempt;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.security.cert.CertificateException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLHandshakeException;
+import okhttp3.Request;
+import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,24 +28,26 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Calls {
-  private final HttpClient http;
+  private static final int MAX_PROBLEM_BYTES = 64 * 1024;
+
+  private final NodeConnections connections;
   private final ClientConfig config;
   private final NodeCheck check;
   private final @Nullable String userAgent;
   private final AtomicInteger newest = new AtomicInteger();
 
-  public Calls(HttpClient http, ClientConfig config) {
-    this(http, config, node -> {});
-  }
-
   /** Sends requests only to nodes that pass the check. */
-  public Calls(HttpClient http, ClientConfig config, NodeCheck check) {
-    this(http, config, check, null);
+  public Calls(ClientConfig config, NodeCheck check) {
+    this(NodeConnections.of(config), config, check, null);
   }
 
-  private Calls(HttpClient http, ClientConfig config, NodeCheck check, @Nullable String userAgent) {
+  private Calls(
+      NodeConnections connections,
+      ClientConfig config,
+      NodeCheck check,
+      @Nullable String userAgent) {
     this.userAgent = userAgent;
-    this.http = http;
+    this.connections = connections;
     this.config = config;
     this.check = check;
   }
@@ -59,7 +58,7 @@ public final class Calls {
 
   /** The same calls with this value in the header User-Agent. */
   public Calls withUserAgent(String name) {
-    return new Calls(http, config, check, name);
+    return new Calls(connections, config, check, name);
   }
 
   /**
@@ -73,11 +72,10 @@ public final class Calls {
 
   /** Like {@link #json}, but also accepts the usual body with status 503, which means DOWN. */
   public <T> T jsonEvenIfDown(Call call, Class<T> type) {
-    HttpResponse<byte[]> answer = exchange(call, BodyHandlers.ofByteArray());
-    if (answer.statusCode() == 503 && Refusal.hasType(answer, "application/json")) {
-      return read(call, answer, type);
-    }
-    return read(call, accepted(call, answer), type);
+    Answer answer = exchange(call, Answer::of);
+    boolean down =
+        answer.head().code() == 503 && Refusal.hasType(answer.head(), "application/json");
+    return read(call, down ? answer : accepted(call, answer), type);
   }
 
   /**
@@ -87,11 +85,8 @@ public final class Calls {
    * @param field name of the array, a field of the answer
    */
   public <T> void forEach(Call call, String field, Class<T> type, Consumer<T> action) {
-    HttpResponse<InputStream> answer = exchange(call, BodyHandlers.ofInputStream());
-    try (InputStream body = answer.body()) {
-      if (answer.statusCode() >= 300) {
-        throw Refusal.of(call, answer, body.readAllBytes());
-      }
+    Response answer = open(call);
+    try (InputStream body = answer.body().byteStream()) {
       MappingIterator<JsonNode> elements = Json.elements(body, field, JsonNode.class);
       while (elements.hasNextValue()) {
         JsonNode element = elements.nextValue();
@@ -102,7 +97,7 @@ public final class Calls {
     } catch (JsonProcessingException e) {
       throw foreign(call, answer, e);
     } catch (IOException e) {
-      throw ConnectionFailures.interrupted(call, answer.uri(), e);
+      throw ConnectionFailures.interrupted(call, Refusal.origin(answer), e);
     }
   }
 
@@ -115,24 +110,47 @@ public final class Calls {
     bytes(call);
   }
 
-  private HttpResponse<byte[]> bytes(Call call) {
-    return accepted(call, exchange(call, BodyHandlers.ofByteArray()));
+  private Answer bytes(Call call) {
+    return accepted(call, exchange(call, Answer::of));
   }
 
-  private static HttpResponse<byte[]> accepted(Call call, HttpResponse<byte[]> answer) {
-    if (answer.statusCode() >= 300) {
-      throw Refusal.of(call, answer, answer.body());
+  private static Answer accepted(Call call, Answer answer) {
+    if (!answer.head().isSuccessful()) {
+      throw Refusal.of(call, answer.head(), answer.body());
     }
     return answer;
   }
 
   /**
-   * Sends the request and returns any answer, including errors.
+   * Sends the request and returns the answer before its body is read. The caller closes it.
+   *
+   * @throws TrainyardException if the answer is a problem or no node answers
+   */
+  public Response open(Call call) {
+    return exchange(
+        call,
+        answer -> {
+          if (answer.isSuccessful()) {
+            return answer;
+          }
+          try (answer) {
+            answer
+                .body()
+                .source()
+                .timeout()
+                .timeout(config.callTimeout().toMillis(), TimeUnit.MILLISECONDS);
+            throw Refusal.of(call, answer, answer.peekBody(MAX_PROBLEM_BYTES).bytes());
+          }
+        });
+  }
+
+  /**
+   * Sends the request and passes any answer to the reader, including errors.
    *
    * @throws TrainyardException MASTER_UNAVAILABLE if no node can be reached; OUTCOME_UNKNOWN if a
    *     request that is not repeatable was sent but not answered
    */
-  public <T> HttpResponse<T> exchange(Call call, BodyHandler<T> handler) {
+  private <T> T exchange(Call call, Reader<T> reader) {
     @Nullable IOException failure = null;
     @Nullable TrainyardException refused = null;
     int first = newest.get();
@@ -146,18 +164,21 @@ public final class Calls {
         refused = e;
         continue;
       }
+      HttpAttempt attempt = connections.attemptFor(call);
       try {
-        HttpResponse<T> answer = send(call, node, handler);
+        Response answer =
+            attempt.send(request(call, node), call.timeout().orElse(config.callTimeout()));
         newest.set(index);
-        return answer;
-      } catch (ConnectException | HttpConnectTimeoutException e) {
-        failure = e;
+        return reader.read(answer);
       } catch (IOException e) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw new TrainyardException(
+              ErrorCode.OUTCOME_UNKNOWN, "The wait for " + node + " was interrupted.", e);
+        }
         if (config.fingerprint() != null
             && ConnectionFailures.hasCause(e, CertificateException.class)) {
           refused = Denial.OTHER_CERTIFICATE.of(ErrorCode.UNAUTHORIZED, node.getAuthority());
-        } else if (!call.repeatable()
-            && !ConnectionFailures.hasCause(e, SSLHandshakeException.class)) {
+        } else if (!call.repeatable() && attempt.wasConnected()) {
           throw ConnectionFailures.unanswered(call, node, e);
         }
         failure = e;
@@ -169,32 +190,44 @@ public final class Calls {
     throw ConnectionFailures.unreachable(call, config, failure);
   }
 
-  private <T> HttpResponse<T> send(Call call, URI node, BodyHandler<T> handler) throws IOException {
+  private Request.Builder request(Call call, URI node) {
     Call named = userAgent == null ? call : call.header("User-Agent", userAgent);
     try {
-      return http.send(named.at(node, config.token(), config.callTimeout()), handler);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return named.at(node, config.token());
+    } catch (IllegalArgumentException e) {
+      // For example, a token or a key with characters that a header cannot hold.
       throw new TrainyardException(
-          ErrorCode.OUTCOME_UNKNOWN, "The wait for " + node + " was interrupted.", e);
+          ErrorCode.INVALID_REQUEST, "The request cannot be sent: " + e.getMessage() + ".", e);
     }
   }
 
-  private static <T> T read(Call call, HttpResponse<byte[]> answer, Class<T> type) {
+  private static <T> T read(Call call, Answer answer, Class<T> type) {
     try {
       return NewerJson.read(answer.body(), type);
     } catch (IOException e) {
-      throw foreign(call, answer, e);
+      throw foreign(call, answer.head(), e);
     }
   }
 
-  private static TrainyardException foreign(Call call, HttpResponse<?> answer, IOException cause) {
+  private static TrainyardException foreign(Call call, Response answer, IOException cause) {
     return new TrainyardException(
         ErrorCode.INTERNAL,
-        answer.uri().resolve("/")
+        Refusal.origin(answer)
             + " answered "
             + call
             + " with something that is not from Trainyard; is another program listening there?",
         cause);
+  }
+
+  private interface Reader<T> {
+    T read(Response answer) throws IOException;
+  }
+
+  /** An answer whose body has been read. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Answer(Response head, byte[] body) {
+    static Answer of(Response response) throws IOException {
+      return new Answer(response, response.body().bytes());
+    }
   }
 }

@@ -10,8 +10,10 @@ import io.trainyard.contract.team.Denial;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpTimeoutException;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -30,7 +32,7 @@ final class ConnectionFailures {
       return Denial.HOST_AWAY.of(ErrorCode.MASTER_UNAVAILABLE, nodes.get(0).getAuthority());
     }
     String where = nodes.stream().map(URI::toString).collect(Collectors.joining(" or "));
-    if (failure == null || failure instanceof ConnectException) {
+    if (failure == null || isNobodyThere(failure)) {
       CodedReason reason = CodedReason.of(ReasonCode.NO_MASTER, where);
       return new TrainyardException(
           Problem.of(ErrorCode.MASTER_UNAVAILABLE, reason.sentence()).withReason(reason), failure);
@@ -58,8 +60,15 @@ final class ConnectionFailures {
   static TrainyardException interrupted(Call call, URI node, IOException failure) {
     return new TrainyardException(
         ErrorCode.MASTER_UNAVAILABLE,
-        node.resolve("/") + " did not finish its answer to " + call + "; try again.",
+        node + " did not finish its answer to " + call + "; try again.",
         failure);
+  }
+
+  private static boolean isNobodyThere(IOException failure) {
+    return failure instanceof ConnectException
+        || failure instanceof NoRouteToHostException
+        || failure instanceof UnknownHostException
+        || String.valueOf(failure.getMessage()).startsWith("Network is unreachable");
   }
 
   static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
@@ -68,7 +77,7 @@ final class ConnectionFailures {
   }
 
   private static String describe(IOException failure) {
-    if (failure instanceof HttpTimeoutException) {
+    if (failure instanceof SocketTimeoutException) {
       return "the time limit passed";
     }
     if (hasCause(failure, EOFException.class)) {

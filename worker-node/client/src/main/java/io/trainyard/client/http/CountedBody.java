@@ -1,73 +1,65 @@
 package io.trainyard.client.http;
 
 import io.trainyard.client.TransferProgress;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.nio.ByteBuffer;
-import java.util.concurrent.Flow.Subscriber;
-import java.util.concurrent.Flow.Subscription;
+import java.io.IOException;
+import okhttp3.MediaType;
+import okhttp3.RequestBody;
+import okio.Buffer;
+import okio.BufferedSink;
+import okio.ForwardingSink;
+import okio.Okio;
+import okio.Sink;
+import org.jspecify.annotations.Nullable;
 
 /** A request body that reports how many of its bytes have been sent. */
-public final class CountedBody implements BodyPublisher {
-  private final BodyPublisher body;
+final class CountedBody extends RequestBody {
+  private final RequestBody body;
+  private final long estimatedBytes;
   private final TransferProgress progress;
-  private final long expected;
 
   /**
-   * Wraps a body.
-   *
-   * @param expected estimated size, used if the body does not know its length
+   * @param estimatedBytes used if the body does not know its length
    */
-  public CountedBody(BodyPublisher body, long expected, TransferProgress progress) {
+  CountedBody(RequestBody body, long estimatedBytes, TransferProgress progress) {
     this.body = body;
+    this.estimatedBytes = estimatedBytes;
     this.progress = progress;
-    this.expected = expected;
   }
 
   @Override
-  public long contentLength() {
+  public @Nullable MediaType contentType() {
+    return body.contentType();
+  }
+
+  @Override
+  public long contentLength() throws IOException {
     return body.contentLength();
   }
 
   @Override
-  public void subscribe(Subscriber<? super ByteBuffer> subscriber) {
-    body.subscribe(new Counter(subscriber));
+  public void writeTo(BufferedSink connection) throws IOException {
+    Counter counter = new Counter(connection, Math.max(contentLength(), estimatedBytes));
+    BufferedSink counted = Okio.buffer(counter);
+    body.writeTo(counted);
+    counted.flush();
+    progress.moved(counter.sent, counter.sent);
   }
 
-  private final class Counter implements Subscriber<ByteBuffer> {
-    private final Subscriber<? super ByteBuffer> receiver;
+  private final class Counter extends ForwardingSink {
+    private final long expected;
     private long sent;
 
-    Counter(Subscriber<? super ByteBuffer> receiver) {
-      this.receiver = receiver;
+    Counter(Sink connection, long expected) {
+      super(connection);
+      this.expected = expected;
     }
 
     @Override
-    public void onSubscribe(Subscription subscription) {
-      receiver.onSubscribe(subscription);
-    }
-
-    @Override
-    public void onNext(ByteBuffer bytes) {
-      sent += bytes.remaining();
-      receiver.onNext(bytes);
-      reportProgress();
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-      receiver.onError(failure);
-    }
-
-    @Override
-    public void onComplete() {
-      receiver.onComplete();
-      progress.moved(sent, sent);
-    }
-
-    private void reportProgress() {
-      // The estimate may be too low, but only onComplete may report that everything was sent.
-      long total = contentLength() >= 0 ? contentLength() : Math.max(expected, sent + 1);
-      progress.moved(sent, total);
+    public void write(Buffer bytes, long count) throws IOException {
+      super.write(bytes, count);
+      sent += count;
+      // The estimate may be too low, but only the last report may say that everything was sent.
+      progress.moved(sent, Math.max(expected, sent + 1));
     }
   }
 }

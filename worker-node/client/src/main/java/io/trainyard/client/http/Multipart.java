@@ -1,46 +1,46 @@
 package io.trainyard.client.http;
 
+import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Json;
-import java.io.FileNotFoundException;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.charset.StandardCharsets;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import okhttp3.MediaType;
+import okhttp3.MultipartBody;
+import okhttp3.RequestBody;
 
 /**
  * Builds a multipart/form-data body. Files are read while they are sent and never held in memory
- * completely. Not thread-safe, but the publisher is.
+ * completely. Not thread-safe.
  */
 public final class Multipart {
-  private final String boundary = "trainyard-" + UUID.randomUUID();
-  private final List<BodyPublisher> parts = new ArrayList<>();
+  static final MediaType BYTES = MediaType.get("application/octet-stream");
+
+  private final MultipartBody.Builder form =
+      new MultipartBody.Builder().setType(MultipartBody.FORM);
   private long fileBytes;
 
-  public String mediaType() {
-    return "multipart/form-data; boundary=" + boundary;
-  }
-
   public Multipart text(String name, String value) {
-    parts.add(utf8(head(name, "") + "\r\n" + value + "\r\n"));
+    form.addFormDataPart(name, value);
     return this;
   }
 
   /** Adds JSON as a file, because the server takes only short texts. */
   public Multipart json(String name, Object value) {
-    return part(name, name + ".json", BodyPublishers.ofByteArray(Json.bytes(value)));
+    form.addFormDataPart(name, name + ".json", RequestBody.create(Json.bytes(value), BYTES));
+    return this;
   }
 
-  public Multipart file(String name, Path file) throws FileNotFoundException {
+  public Multipart file(String name, Path file) {
     return file(name, file, String.valueOf(file.getFileName()));
   }
 
-  public Multipart file(String name, Path file, String fileName) throws FileNotFoundException {
-    BodyPublisher content = BodyPublishers.ofFile(file);
-    fileBytes += content.contentLength();
-    return part(name, fileName, content);
+  public Multipart file(String name, Path file, String fileName) {
+    form.addFormDataPart(name, fileName, contentOf(file));
+    fileBytes += file.toFile().length();
+    return this;
   }
 
   /** Adds a folder as a zip archive, which is packed while it is sent. */
@@ -48,8 +48,8 @@ public final class Multipart {
     for (Path file : filesIn(folder)) {
       fileBytes += file.toFile().length();
     }
-    BodyPublisher content = BodyPublishers.ofInputStream(() -> new FolderZip(folder));
-    return part(name, String.valueOf(folder.getFileName()), content);
+    form.addFormDataPart(name, String.valueOf(folder.getFileName()), new FolderZip(folder));
+    return this;
   }
 
   /** The files of a folder that are sent; throws UncheckedIOException if it cannot be read. */
@@ -57,41 +57,16 @@ public final class Multipart {
     return FolderFiles.in(folder);
   }
 
-  private Multipart part(String name, String fileName, BodyPublisher content) {
-    String type = "Content-Type: application/octet-stream\r\n";
-    parts.add(utf8(head(name, "; filename=\"" + quoted(fileName) + "\"") + type + "\r\n"));
-    parts.add(content);
-    parts.add(utf8("\r\n"));
-    return this;
+  /** Needs at least one part. */
+  RequestBody body(TransferProgress progress) {
+    return new CountedBody(form.build(), fileBytes, progress);
   }
 
-  /** Total size of the files: an estimate of the body's size if its length is not known. */
-  public long fileBytes() {
-    return fileBytes;
-  }
-
-  public BodyPublisher publisher() {
-    List<BodyPublisher> all = new ArrayList<>(parts);
-    all.add(utf8("--" + boundary + "--\r\n"));
-    return BodyPublishers.concat(all.toArray(BodyPublisher[]::new));
-  }
-
-  private String head(String name, String more) {
-    return "--"
-        + boundary
-        + "\r\nContent-Disposition: form-data; name=\""
-        + quoted(name)
-        + "\""
-        + more
-        + "\r\n";
-  }
-
-  /** Percent-encodes characters that would end the value or the line, as browsers do. */
-  private static String quoted(String value) {
-    return value.replace("\"", "%22").replace("\r", "%0D").replace("\n", "%0A");
-  }
-
-  private static BodyPublisher utf8(String text) {
-    return BodyPublishers.ofString(text, StandardCharsets.UTF_8);
+  static RequestBody contentOf(Path file) {
+    if (!Files.isReadable(file) || Files.isDirectory(file)) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, file + " does not exist or cannot be read.");
+    }
+    return RequestBody.create(file.toFile(), BYTES);
   }
 }

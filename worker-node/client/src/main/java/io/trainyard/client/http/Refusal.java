@@ -7,18 +7,20 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.compat.NewerJson;
 import java.io.IOException;
-import java.net.http.HttpResponse;
+import java.net.URI;
+import okhttp3.Response;
 
 /** Converts an error answer into an exception with its problem. */
-public final class Refusal {
+final class Refusal {
   private Refusal() {}
 
-  static boolean hasType(HttpResponse<?> answer, String mediaType) {
-    return answer
-        .headers()
-        .firstValue("Content-Type")
-        .filter(type -> type.startsWith(mediaType))
-        .isPresent();
+  static boolean hasType(Response answer, String mediaType) {
+    return answer.header("Content-Type", "").startsWith(mediaType);
+  }
+
+  /** The address of the node that has answered. */
+  static URI origin(Response answer) {
+    return answer.request().url().uri().resolve("/");
   }
 
   /**
@@ -26,7 +28,7 @@ public final class Refusal {
    *
    * @param body the complete body of the answer
    */
-  public static TrainyardException of(Call call, HttpResponse<?> answer, byte[] body) {
+  static TrainyardException of(Call call, Response answer, byte[] body) {
     if (hasType(answer, Problem.MEDIA_TYPE)) {
       try {
         return new TrainyardException(NewerJson.read(body, Problem.class), null);
@@ -34,7 +36,7 @@ public final class Refusal {
         return notTrainyard(call, answer, e);
       }
     }
-    return switch (answer.statusCode()) {
+    return switch (answer.code()) {
       case 413 -> ofProxy(ErrorCode.BODY_TOO_LARGE, answer);
       case 503 -> ofProxy(ErrorCode.MASTER_UNAVAILABLE, answer);
       // The proxy may have passed the request on before it gave up.
@@ -45,22 +47,21 @@ public final class Refusal {
     };
   }
 
-  private static TrainyardException ofProxy(ErrorCode code, HttpResponse<?> answer) {
+  private static TrainyardException ofProxy(ErrorCode code, Response answer) {
     CodedReason reason =
-        CodedReason.of(
-            ReasonCode.PROXY_ANSWER, answer.uri().resolve("/").toString(), answer.statusCode());
+        CodedReason.of(ReasonCode.PROXY_ANSWER, origin(answer).toString(), answer.code());
     return new TrainyardException(Problem.of(code, reason.sentence()).withReason(reason), null);
   }
 
   private static TrainyardException notTrainyard(
-      Call call, HttpResponse<?> answer, @org.jspecify.annotations.Nullable IOException cause) {
+      Call call, Response answer, @org.jspecify.annotations.Nullable IOException cause) {
     return new TrainyardException(
         ErrorCode.INTERNAL,
-        answer.uri().resolve("/")
+        origin(answer)
             + " answered "
             + call
             + " with status "
-            + answer.statusCode()
+            + answer.code()
             + ", which is not an answer of Trainyard; is another program listening there,"
             + " or does a proxy refuse the request?",
         cause);

@@ -2,20 +2,16 @@ package io.trainyard.client.stream;
 
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
-import io.trainyard.client.http.Refusal;
-import io.trainyard.client.http.Timer;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import java.io.ByteArrayOutputStream;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.IOException;
-import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,19 +20,16 @@ import org.jspecify.annotations.Nullable;
  * permanent error or {@link #close}. Each stream has its own daemon thread.
  */
 public final class EventStream implements AutoCloseable {
-  private static final int MAX_PROBLEM_BYTES = 64 * 1024;
 
   private final Calls calls;
   private final @Nullable String runId;
   private final StreamListener listener;
   private final ReconnectTiming timing;
-  private final Timer stallTimer;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
 
   // Used only by the stream's thread.
   private String lastEventId;
-  private Duration firstDelay;
   private int failures;
   private boolean ended;
 
@@ -45,39 +38,30 @@ public final class EventStream implements AutoCloseable {
       @Nullable String runId,
       StreamListener listener,
       String lastEventId,
-      ReconnectTiming timing,
-      Timer stallTimer) {
+      ReconnectTiming timing) {
     this.calls = calls;
     this.lastEventId = lastEventId;
     this.runId = runId;
     this.listener = listener;
     this.timing = timing;
-    this.stallTimer = stallTimer;
-    this.firstDelay = timing.firstDelay();
-    this.thread = new Thread(this::run, "event-stream-" + (runId == null ? "cluster" : runId));
-    thread.setDaemon(true);
+    this.thread =
+        DaemonThreads.unstarted("event-stream-" + (runId == null ? "cluster" : runId), this::run);
   }
 
   public static EventStream open(Calls calls, @Nullable String runId, StreamListener listener) {
-    return open(calls, runId, listener, ReconnectTiming.DEFAULTS, Timer.ofThisMachine());
+    return open(calls, runId, listener, ReconnectTiming.DEFAULTS);
   }
 
   /** Opens a stream that continues after this event. */
   public static EventStream openAfter(
       String lastEventId, Calls calls, String runId, StreamListener listener) {
-    return new EventStream(
-            calls, runId, listener, lastEventId, ReconnectTiming.DEFAULTS, Timer.ofThisMachine())
-        .start();
+    return new EventStream(calls, runId, listener, lastEventId, ReconnectTiming.DEFAULTS).start();
   }
 
-  /** Opens a stream with its own timer for detecting stalled connections. */
+  /** Opens a stream with other time limits. */
   static EventStream open(
-      Calls calls,
-      @Nullable String runId,
-      StreamListener listener,
-      ReconnectTiming timing,
-      Timer stallTimer) {
-    return new EventStream(calls, runId, listener, "", timing, stallTimer).start();
+      Calls calls, @Nullable String runId, StreamListener listener, ReconnectTiming timing) {
+    return new EventStream(calls, runId, listener, "", timing).start();
   }
 
   private EventStream start() {
@@ -120,18 +104,11 @@ public final class EventStream implements AutoCloseable {
   }
 
   /** Connects and reads events until the connection ends; returns the reason why it ended. */
-  private String connectOnce() throws InterruptedException {
-    try {
-      HttpResponse<BlockingBodySubscriber> answer =
-          calls.exchange(call(), info -> new BlockingBodySubscriber(stallTimer));
-      try (BlockingBodySubscriber feed = answer.body()) {
-        if (answer.statusCode() == 200) {
-          listener.on(new StreamEvent.Connected());
-          read(feed);
-          return "the server ended it";
-        }
-        throw Refusal.of(call(), answer, readFully(feed));
-      }
+  private String connectOnce() {
+    try (Response answer = calls.open(call())) {
+      listener.on(new StreamEvent.Connected());
+      new SseReader(this::deliver).read(answer, timing.stallTimeout());
+      return "the server ended it";
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
     } catch (TrainyardException e) {
@@ -144,27 +121,14 @@ public final class EventStream implements AutoCloseable {
     return lastEventId.isEmpty() ? call : call.header("Last-Event-ID", lastEventId);
   }
 
-  private void read(BlockingBodySubscriber feed) throws IOException, InterruptedException {
-    SseParser parser = new SseParser(lastEventId);
-    List<ByteBuffer> buffers = feed.next(timing.stallTimeout());
-    while (!buffers.isEmpty() && !isOver()) {
-      for (ByteBuffer buffer : buffers) {
-        parser.feed(buffer, this::deliver);
-        lastEventId = parser.lastEventId();
-        firstDelay = parser.retry().orElse(firstDelay);
-      }
-      buffers = isOver() ? List.of() : feed.next(timing.stallTimeout());
+  private boolean deliver(@Nullable String id, StreamEvent event) {
+    if (!isOver()) {
+      failures = 0;
+      lastEventId = id == null ? lastEventId : id;
+      ended = event instanceof StreamEvent.End;
+      listener.on(event);
     }
-  }
-
-  private void deliver(SseEvent event) {
-    if (isOver()) {
-      return;
-    }
-    failures = 0;
-    StreamEvent meant = StreamEventReader.read(event);
-    ended = meant instanceof StreamEvent.End;
-    listener.on(meant);
+    return !isOver();
   }
 
   /** Throws an error that reconnecting cannot solve; returns the reason of any other. */
@@ -183,23 +147,9 @@ public final class EventStream implements AutoCloseable {
 
   private void awaitRetry(String why) throws InterruptedException {
     failures++;
-    Duration delay = timing.retryDelay(firstDelay, failures);
+    Duration delay = timing.retryDelay(failures);
     listener.on(new StreamEvent.Disconnected(why, delay));
     boolean closedMeanwhile = closed.await(delay.toNanos(), TimeUnit.NANOSECONDS);
     ended |= closedMeanwhile;
-  }
-
-  private byte[] readFully(BlockingBodySubscriber feed) throws IOException, InterruptedException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    List<ByteBuffer> buffers = feed.next(timing.stallTimeout());
-    while (!buffers.isEmpty() && bytes.size() < MAX_PROBLEM_BYTES) {
-      for (ByteBuffer buffer : buffers) {
-        byte[] piece = new byte[buffer.remaining()];
-        buffer.get(piece);
-        bytes.writeBytes(piece);
-      }
-      buffers = feed.next(timing.stallTimeout());
-    }
-    return bytes.toByteArray();
   }
 }

@@ -12,21 +12,21 @@ import java.io.IOException;
 final class StreamEventReader {
   private StreamEventReader() {}
 
-  static StreamEvent read(SseEvent event) {
-    byte[] json = event.data().getBytes(UTF_8);
+  static StreamEvent read(String name, String data) {
+    byte[] json = data.getBytes(UTF_8);
     try {
-      return switch (event.name()) {
+      return switch (name) {
         case "message" -> new StreamEvent.Log(NewerJson.read(json, LogLine.class));
         case "metric" -> new StreamEvent.Point(NewerJson.read(json, Metric.class));
         case "state" -> new StreamEvent.Change(NewerJson.read(json, RunChange.class));
         case "result" -> result(json);
-        case "gap" -> new StreamEvent.Gap(event.data());
-        case "reset" -> new StreamEvent.Reset(event.data());
-        case "end" -> new StreamEvent.End(event.data());
-        default -> new StreamEvent.Unknown(event.name(), event.data());
+        case "gap" -> new StreamEvent.Gap(data);
+        case "reset" -> new StreamEvent.Reset(data);
+        case "end" -> new StreamEvent.End(data);
+        default -> new StreamEvent.Unknown(name, data);
       };
     } catch (IOException e) {
-      return new StreamEvent.Unknown(event.name(), event.data());
+      return new StreamEvent.Unknown(name, data);
     }
   }
 

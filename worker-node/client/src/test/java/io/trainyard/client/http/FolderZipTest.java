@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.error.TrainyardException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import okio.Buffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,9 +79,9 @@ class FolderZipTest {
   }
 
   private byte[] packed() throws IOException {
-    try (InputStream zip = new FolderZip(folder)) {
-      return zip.readAllBytes();
-    }
+    Buffer zip = new Buffer();
+    new FolderZip(folder).writeTo(zip);
+    return zip.readByteArray();
   }
 
   private static Map<String, byte[]> unpacked(byte[] zip) throws IOException {

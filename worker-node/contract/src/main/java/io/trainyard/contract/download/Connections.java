@@ -1,22 +1,31 @@
 package io.trainyard.contract.download;
 
 import io.trainyard.contract.download.DownloadException.Kind;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
+import io.trainyard.contract.internal.http.HttpAttempt;
+import io.trainyard.contract.internal.thread.DaemonThreads;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import okhttp3.Dns;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
 
 /** Sends single requests, through the proxy if there is one. Blocking; thread-safe. */
 final class Connections {
@@ -25,9 +34,7 @@ final class Connections {
 
   private final ProxyVariables proxies;
   private final TrustedAuthorities authorities;
-  private final Map<Transport, HttpClient> clients = new HashMap<>();
-
-  private record Transport(Optional<HttpProxy> proxy, boolean tls) {}
+  private final Map<Boolean, OkHttpClient> clientsByTls = new HashMap<>();
 
   Connections(Map<String, String> environment) {
     this.proxies = new ProxyVariables(environment);
@@ -37,86 +44,102 @@ final class Connections {
   /** Returns a response with any status. */
   Response send(URI address, long position, Optional<ServerToken> token, Duration timeout)
       throws DownloadException, InterruptedException {
+    HttpUrl url = HttpUrl.get(address);
+    if (url == null) {
+      throw new DownloadException(Kind.FINAL, "the address is not valid");
+    }
     Optional<HttpProxy> proxy = proxies.proxyFor(address);
-    HttpRequest.Builder request = HttpRequest.newBuilder(address);
+    Request.Builder request = new Request.Builder().url(url);
     if (position > 0) {
       request.header("Range", "bytes=" + position + "-");
     }
     token
         .filter(secret -> secret.maySendTo(address, proxy.isPresent()))
         .ifPresent(secret -> request.header("Authorization", "Bearer " + secret.secret()));
-    proxy
-        .flatMap(HttpProxy::authorization)
-        .ifPresent(login -> request.header("Proxy-Authorization", login));
-    return send(request.build(), proxy, timeout);
-  }
-
-  private Response send(HttpRequest request, Optional<HttpProxy> proxy, Duration timeout)
-      throws DownloadException, InterruptedException {
-    Transport transport = new Transport(proxy, "https".equalsIgnoreCase(request.uri().getScheme()));
-    var pending = client(transport).sendAsync(request, BodyHandlers.ofPublisher());
+    // With HTTPS, the headers pass through a tunnel to the server, which must not see the login.
+    if (!url.isHttps()) {
+      proxy.ifPresent(used -> used.addLogin(request));
+    }
+    OkHttpClient.Builder client = client(url.isHttps()).newBuilder().dns(new TimedDns(timeout));
+    proxy.ifPresent(used -> client.proxy(used.asProxy()).proxyAuthenticator(used));
     String server = proxy.map(used -> "the proxy " + used).orElse("it");
+    HttpAttempt attempt = new HttpAttempt(client.build());
     try {
-      var response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      ResponseBody body = new ResponseBody();
-      // The answer of a proxy that refuses a tunnel has no body.
-      Optional.ofNullable(response.body()).ifPresent(bytes -> bytes.subscribe(body));
-      return new Response(response.statusCode(), response.headers(), body);
-    } catch (TimeoutException e) {
-      throw DownloadException.silent(server + " did not answer in time", e);
-    } catch (ExecutionException e) {
-      throw unreachable(server, e);
-    } finally {
-      pending.cancel(true);
+      return new Response(attempt.send(request, timeout));
+    } catch (IOException e) {
+      if (Thread.interrupted()) {
+        throw Downloader.interrupted(e);
+      }
+      throw attempt.wasConnected() ? unanswered(server, e) : notConnected(server, e, timeout);
     }
   }
 
-  private static DownloadException unreachable(String server, ExecutionException failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof CertificateException) {
-        return DownloadException.unreachable(
-            Kind.FINAL,
-            "its certificate is not trusted (if this network has its own certificate authority, set"
-                + " SSL_CERT_FILE to the file with its certificate)",
-            failure);
-      }
-      if (String.valueOf(cause.getMessage()).matches("(?s).*Tunnel failed\\D*4\\d\\d.*")) {
-        return DownloadException.unreachable(
-            Kind.TEMPORARY, server + " refuses the connection", failure);
-      }
-      if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
-        return DownloadException.unreachable(
-            Kind.TEMPORARY, server + " cannot be reached", failure);
-      }
+  private static DownloadException unanswered(String server, IOException failure) {
+    if (failure instanceof DownloadException known) {
+      return known;
     }
-    return DownloadException.cutOff(server + " ends the connection without an answer", failure);
+    return failure instanceof SocketTimeoutException
+        ? DownloadException.silent(server + " did not answer in time", failure)
+        : DownloadException.cutOff(server + " ends the connection without an answer", failure);
   }
 
-  private synchronized HttpClient client(Transport transport) throws DownloadException {
-    HttpClient client = clients.get(transport);
+  private static DownloadException notConnected(
+      String server, IOException failure, Duration timeout) {
+    if (isUntrusted(failure)) {
+      return DownloadException.unreachable(
+          Kind.FINAL,
+          "its certificate is not trusted (if this network has its own certificate authority, set"
+              + " SSL_CERT_FILE to the file with its certificate)",
+          failure);
+    }
+    String message = String.valueOf(failure.getMessage());
+    if (message.matches(".*CONNECT: 4\\d\\d")) {
+      return DownloadException.unreachable(
+          Kind.TEMPORARY, server + " refuses the connection", failure);
+    }
+    boolean unreachable =
+        failure instanceof SocketTimeoutException
+            ? timeout.compareTo(CONNECT_TIMEOUT) > 0
+            : failure instanceof SocketException || failure instanceof UnknownHostException;
+    return unreachable
+        ? DownloadException.unreachable(Kind.TEMPORARY, server + " cannot be reached", failure)
+        : unanswered(server, failure);
+  }
+
+  private static boolean isUntrusted(Throwable failure) {
+    return failure instanceof SSLPeerUnverifiedException
+        || Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+            .anyMatch(CertificateException.class::isInstance);
+  }
+
+  /** Reading all certificates takes about a second, so it waits for the first HTTPS address. */
+  private synchronized OkHttpClient client(boolean tls) throws DownloadException {
+    OkHttpClient client = clientsByTls.get(tls);
     if (client == null) {
-      client = newClient(transport);
-      clients.put(transport, client);
+      OkHttpClient.Builder builder = HttpAttempt.newClient(tls, CONNECT_TIMEOUT);
+      if (tls) {
+        authorities.addTo(builder);
+      }
+      client = builder.build();
+      clientsByTls.put(tls, client);
     }
     return client;
   }
 
-  private HttpClient newClient(Transport transport) throws DownloadException {
-    HttpClient.Builder client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT);
-    // Reading all certificates takes about a second.
-    if (transport.tls()) {
-      client.sslContext(authorities.context());
+  /** Looks up names on another thread, because neither a timeout nor an interrupt ends a lookup. */
+  private record TimedDns(Duration timeout) implements Dns {
+    @Override
+    public List<InetAddress> lookup(String host) throws UnknownHostException {
+      FutureTask<List<InetAddress>> lookup = new FutureTask<>(() -> Dns.SYSTEM.lookup(host));
+      DaemonThreads.start("dns-lookup", lookup);
+      try {
+        return lookup.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (InterruptedException | ExecutionException | TimeoutException e) {
+        if (e instanceof InterruptedException) {
+          Thread.currentThread().interrupt();
+        }
+        throw (UnknownHostException) new UnknownHostException(host).initCause(e);
+      }
     }
-    transport
-        .proxy()
-        .ifPresent(
-            used ->
-                client.proxy(
-                    ProxySelector.of(
-                        InetSocketAddress.createUnresolved(used.host(), used.port()))));
-    return client.build();
   }
 }

@@ -84,14 +84,6 @@ public final class Downloader {
         requests, stallTimeout, firstPause, patience, ServerToken.of(server, secret));
   }
 
-  /**
-   * Without this, Java sends no password to the proxy of an HTTPS address. It reads the property
-   * once, when the process makes its first HTTP client.
-   */
-  public static void allowProxyPasswords() {
-    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-  }
-
   /** Returns whether this class can request the address. */
   public static boolean isWebAddress(URI address) {
     return String.valueOf(address.getScheme()).matches("(?i)https?")
@@ -214,7 +206,7 @@ public final class Downloader {
     due.await();
   }
 
-  private static InterruptedException interrupted(Exception cause) {
+  static InterruptedException interrupted(Exception cause) {
     InterruptedException interrupted = new InterruptedException();
     interrupted.initCause(cause);
     return interrupted;

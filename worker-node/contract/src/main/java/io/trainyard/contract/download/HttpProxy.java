@@ -1,19 +1,24 @@
 package io.trainyard.contract.download;
 
+import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import okhttp3.Authenticator;
+import okhttp3.Credentials;
+import okhttp3.Request;
+import okhttp3.Route;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A proxy, as an environment variable names it.
  *
  * @param login user and password with a colon between them; empty if there is none
  */
-record HttpProxy(String host, int port, String login) {
+record HttpProxy(String host, int port, String login) implements Authenticator {
   private static final int MAX_PORT = 65_535;
   private static final Pattern ADDRESS =
       Pattern.compile(
@@ -40,12 +45,30 @@ record HttpProxy(String host, int port, String login) {
     return URLDecoder.decode(escaped, StandardCharsets.UTF_8);
   }
 
-  /** The value of the header Proxy-Authorization. */
-  Optional<String> authorization() {
-    byte[] bytes = (login.contains(":") ? login : login + ":").getBytes(StandardCharsets.UTF_8);
-    return login.isEmpty()
-        ? Optional.empty()
-        : Optional.of("Basic " + Base64.getEncoder().encodeToString(bytes));
+  Proxy asProxy() {
+    return new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(host, port));
+  }
+
+  void addLogin(Request.Builder request) {
+    if (!login.isEmpty()) {
+      String[] parts = login.split(":", 2);
+      String password = parts.length > 1 ? parts[1] : "";
+      request.header(
+          "Proxy-Authorization", Credentials.basic(parts[0], password, StandardCharsets.UTF_8));
+    }
+  }
+
+  /** OkHttp calls this before it asks for a tunnel, and again if the proxy refuses the login. */
+  @Override
+  public Request authenticate(@Nullable Route route, okhttp3.Response response)
+      throws DownloadException {
+    if (!"OkHttp-Preemptive".equals(response.header("Proxy-Authenticate"))) {
+      throw new DownloadException(
+          DownloadException.Kind.FINAL, "the proxy needs a correct user and password");
+    }
+    Request.Builder tunnel = response.request().newBuilder();
+    addLogin(tunnel);
+    return tunnel.build();
   }
 
   @Override

@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** The bytes of a download that have arrived so far. For one thread; blocking. */
 final class PartFile {
+  private static final int BUFFER_BYTES = 1 << 16;
   private static final int SNIFFED_BYTES = 512;
   private static final Pattern HTML = Pattern.compile("(?i)<!doctype html|<html");
 
@@ -47,9 +47,9 @@ final class PartFile {
     try (FileChannel file =
         FileChannel.open(download.part(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       file.truncate(start).position(start);
-      ResponseBody body = response.body();
-      for (var next = body.next(stallTimeout); next.isPresent(); next = body.next(stallTimeout)) {
-        append(next.get(), file);
+      ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+      while (response.read(buffer.clear(), stallTimeout)) {
+        append(buffer.flip(), file);
         progress.received(file.position(), response.fileBytes());
       }
     }
@@ -58,12 +58,10 @@ final class PartFile {
     }
   }
 
-  private void append(List<ByteBuffer> buffers, FileChannel file) throws IOException {
-    for (ByteBuffer buffer : buffers) {
-      requireAtMost(file.position() + buffer.remaining());
-      while (buffer.hasRemaining()) {
-        file.write(buffer);
-      }
+  private void append(ByteBuffer buffer, FileChannel file) throws IOException {
+    requireAtMost(file.position() + buffer.remaining());
+    while (buffer.hasRemaining()) {
+      file.write(buffer);
     }
   }
 

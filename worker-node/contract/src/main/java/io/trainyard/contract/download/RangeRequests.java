@@ -75,9 +75,7 @@ final class RangeRequests {
   private static URI redirected(URI from, Response response) throws DownloadException {
     String invalid = "it redirects to an invalid address";
     try {
-      return response
-          .headers()
-          .firstValue("Location")
+      return Optional.ofNullable(response.headers().get("Location"))
           .map(from::resolve)
           .filter(Downloader::isWebAddress)
           .orElseThrow(() -> new DownloadException(Kind.FINAL, invalid));
@@ -88,9 +86,6 @@ final class RangeRequests {
 
   private DownloadException refused(URI address, Response response) {
     int status = response.status();
-    if (status == 407) {
-      return new DownloadException(Kind.FINAL, "the proxy needs a correct user and password");
-    }
     if (status == 511) {
       return PartFile.webPage();
     }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import okhttp3.OkHttpClient;
 
 /**
  * The certificate authorities that downloads trust: those of Java, of the operating system, and of
@@ -42,7 +43,8 @@ record TrustedAuthorities(Map<String, String> environment, List<Path> systemFile
     return new TrustedAuthorities(Map.copyOf(environment), LINUX_FILES);
   }
 
-  SSLContext context() throws DownloadException {
+  /** Makes the client trust these authorities. */
+  void addTo(OkHttpClient.Builder client) throws DownloadException {
     try {
       KeyStore all = KeyStore.getInstance("JKS");
       all.load(null, null);
@@ -53,7 +55,8 @@ record TrustedAuthorities(Map<String, String> environment, List<Path> systemFile
       trust.init(all);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust.getTrustManagers(), null);
-      return context;
+      client.sslSocketFactory(
+          context.getSocketFactory(), (X509TrustManager) trust.getTrustManagers()[0]);
     } catch (DownloadException e) {
       throw e;
     } catch (IOException | GeneralSecurityException e) {

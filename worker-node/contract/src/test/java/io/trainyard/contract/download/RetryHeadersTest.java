@@ -2,13 +2,13 @@ package io.trainyard.contract.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import okhttp3.Headers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +78,8 @@ class RetryHeadersTest {
   }
 
   private static Duration waitOf(Map<String, List<String>> headers) {
-    return RetryHeaders.waitOf(HttpHeaders.of(headers, (name, value) -> true), NOW);
+    Headers.Builder all = new Headers.Builder();
+    headers.forEach((name, values) -> values.forEach(value -> all.add(name, value)));
+    return RetryHeaders.waitOf(all.build(), NOW);
   }
 }

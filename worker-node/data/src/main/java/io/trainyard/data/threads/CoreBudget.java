@@ -1,5 +1,6 @@
 package io.trainyard.data.threads;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Clock;
@@ -28,7 +29,7 @@ final class CoreBudget implements Closeable {
   private final AtomicBoolean refreshing = new AtomicBoolean();
 
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(CoreBudget::daemon);
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("core-budget"));
   private volatile Runnable onRaised = () -> {};
   private volatile int allowed;
 
@@ -39,12 +40,6 @@ final class CoreBudget implements Closeable {
     this.limit = limit;
     this.others = others;
     this.allowed = limit;
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "core-budget");
-    thread.setDaemon(true);
-    return thread;
   }
 
   void whenRaised(Runnable action) {

@@ -1,5 +1,6 @@
 package io.trainyard.data.threads;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -92,9 +93,7 @@ final class Pool {
     if (sleeping.get() > wakeUps.availablePermits()) {
       wakeUps.release();
     } else if (started.getAndUpdate(count -> Math.min(limit, count + 1)) < limit) {
-      Thread thread = new Thread(this::work, "compute");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.start("compute", this::work);
     }
   }
 

@@ -5,7 +5,7 @@ import io.trainyard.contract.internal.queue.Bubblewrap;
 import io.trainyard.contract.internal.queue.Gpus;
 import io.trainyard.contract.internal.queue.ScriptPermission;
 import io.trainyard.contract.internal.queue.ScriptWorkspaces;
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class ScriptOffers implements Supplier<ScriptOffer> {
     this.workspaces = ScriptWorkspaces.of(home);
     this.gpus =
         CompletableFuture.supplyAsync(
-            () -> Gpus.find(environment), task -> NamedThreads.daemon("gpus", task).start());
+            () -> Gpus.find(environment), task -> DaemonThreads.start("gpus", task));
   }
 
   public ScriptPermission permission() throws IOException {

@@ -1,7 +1,7 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.node.time.ExecutorShutdown;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.BlobRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class ParallelChunkWriter implements AutoCloseable {
 
   private final Function<byte[], BlobRecord> store;
   private final ExecutorService threads =
-      Executors.newFixedThreadPool(MAX_IN_FLIGHT, task -> NamedThreads.daemon("ingest", task));
+      Executors.newFixedThreadPool(MAX_IN_FLIGHT, DaemonThreads.named("ingest"));
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final List<CompletableFuture<BlobRecord>> chunks = new ArrayList<>();
 

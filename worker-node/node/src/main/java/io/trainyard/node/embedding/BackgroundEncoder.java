@@ -2,7 +2,7 @@ package io.trainyard.node.embedding;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -26,7 +26,7 @@ public final class BackgroundEncoder<T> implements AutoCloseable {
 
   public static <T> BackgroundEncoder<T> load(Callable<T> opening, Consumer<T> free) {
     BackgroundEncoder<T> encoder = new BackgroundEncoder<>(free);
-    NamedThreads.daemon("encoder-load", () -> encoder.open(opening)).start();
+    DaemonThreads.start("encoder-load", () -> encoder.open(opening));
     return encoder;
   }
 

@@ -3,10 +3,10 @@ package io.trainyard.node.health;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.store.HealthCheck;
-import io.trainyard.store.NamedThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +67,7 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
     this.nanos = nanos;
     this.timeout = timeout;
     this.runners = checks.stream().map(check -> new HealthCheckRunner(check, nanos)).toList();
-    this.threads =
-        Executors.newFixedThreadPool(checks.size(), task -> NamedThreads.daemon("health", task));
+    this.threads = Executors.newFixedThreadPool(checks.size(), DaemonThreads.named("health"));
   }
 
   public NodeHealth bindTo(MeterRegistry meters) {

@@ -1,6 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.store.cache.ExchangeException;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +90,7 @@ public final class JobHelper implements PostedJobRunner {
     private final SharedJobs jobs;
     private final BooleanSupplier stopped;
     private final ExecutorService fetcher =
-        Executors.newFixedThreadPool(2, task -> NamedThreads.daemon("job-fetch", task));
+        Executors.newFixedThreadPool(2, DaemonThreads.named("job-fetch"));
     private Future<?> renewal = CompletableFuture.completedFuture(null);
     private long renewedAt = nanoTime.getAsLong();
 

@@ -4,9 +4,9 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
@@ -80,7 +80,7 @@ public final class TelemetryArchiver implements AutoCloseable {
             lineFilter, meters.counter(MetricNames.RECORDS_SKIPPED, "reader", "history"));
     this.written = meters.counter(MetricNames.HISTORY_WRITTEN);
     Gauge.builder(MetricNames.HISTORY_LAG, lag, AtomicLong::get).register(meters);
-    this.thread = NamedThreads.daemon("history", this::run);
+    this.thread = DaemonThreads.unstarted("history", this::run);
   }
 
   public void start() {

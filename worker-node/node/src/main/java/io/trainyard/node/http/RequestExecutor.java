@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.time.ExecutorShutdown;
 import io.vertx.core.Context;
@@ -41,11 +42,7 @@ public final class RequestExecutor implements AutoCloseable {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(waiting),
-            task -> {
-              Thread thread = new Thread(task, "http-" + name + "-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+            task -> DaemonThreads.unstarted("http-" + name + "-" + number.incrementAndGet(), task));
     executor.allowCoreThreadTimeOut(true);
     Tags tags = Tags.of("pool", name);
     rejected = registry.counter(MetricNames.HTTP_REJECTED, tags);

@@ -5,10 +5,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.EventStreams;
 import io.trainyard.node.time.ExecutorShutdown;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
@@ -239,7 +239,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
   }
 
   private static ScheduledThreadPoolExecutor pool(String name, int threads) {
-    return new ScheduledThreadPoolExecutor(threads, task -> NamedThreads.daemon(name, task));
+    return new ScheduledThreadPoolExecutor(threads, DaemonThreads.named(name));
   }
 
   /** Runs a subscription's delivery after the delay, unless all streams are closed. */

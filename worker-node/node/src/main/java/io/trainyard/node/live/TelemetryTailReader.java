@@ -1,7 +1,7 @@
 package io.trainyard.node.live;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
@@ -34,7 +34,7 @@ final class TelemetryTailReader implements AutoCloseable {
     this.broadcaster = broadcaster;
     this.decoder = decoder;
     this.reader = log.reader("live-tail", Reading.TAIL);
-    this.thread = NamedThreads.daemon("live-tail", this::run);
+    this.thread = DaemonThreads.unstarted("live-tail", this::run);
   }
 
   synchronized void start() {

@@ -1,8 +1,8 @@
 package io.trainyard.node.messaging;
 
 import io.trainyard.contract.codec.RecordCodec;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.telemetry.Heartbeat;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
@@ -32,7 +32,7 @@ public final class HeartbeatReader implements AutoCloseable {
   public HeartbeatReader(RecordLog log, BiConsumer<Heartbeat, Instant> listener) {
     this.reader = log.reader("heartbeats", Reading.FOLLOW);
     this.listener = listener;
-    this.thread = NamedThreads.daemon("heartbeat-read", this::run);
+    this.thread = DaemonThreads.unstarted("heartbeat-read", this::run);
   }
 
   public void start() {

@@ -1,12 +1,12 @@
 package io.trainyard.node.messaging;
 
 import io.trainyard.contract.codec.RecordCodec;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.JournalReducer;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
@@ -45,7 +45,7 @@ final class JournalReader implements AutoCloseable {
 
   JournalReader(LogReader reader) {
     this.reader = reader;
-    this.thread = NamedThreads.daemon("journal-read", this::run);
+    this.thread = DaemonThreads.unstarted("journal-read", this::run);
   }
 
   /**

@@ -4,9 +4,9 @@ import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.service.KafkaDiagnostics;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogWriter;
 import io.trainyard.store.log.NewRecord;
 import io.trainyard.store.log.Partition;
@@ -50,7 +50,7 @@ public final class LogDiagnostics implements KafkaDiagnostics, AutoCloseable {
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(MAX_QUEUED_TEST_RECORDS),
-            task -> NamedThreads.daemon("test-sender", task));
+            DaemonThreads.named("test-sender"));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.trainyard.node.messaging;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.node.time.ExecutorShutdown;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogWriter;
 import io.trainyard.store.log.NewRecord;
 import io.trainyard.store.log.Partition;
@@ -28,8 +28,7 @@ public final class RecordSender implements AutoCloseable {
    */
   public RecordSender(RecordLog log, String purpose, Duration deliveryTimeout) {
     this.writer = log.writer(purpose, deliveryTimeout, Duration.ZERO);
-    this.thread =
-        Executors.newSingleThreadExecutor(task -> NamedThreads.daemon(purpose + "-send", task));
+    this.thread = Executors.newSingleThreadExecutor(DaemonThreads.named(purpose + "-send"));
   }
 
   /** The result is the record's offset, or the failure. */

@@ -4,12 +4,12 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogWriter;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
@@ -64,7 +64,7 @@ public final class TelemetrySender implements AutoCloseable {
 
   /** A flush blocks while the log is unavailable, and later entries must not wait behind it. */
   private final ExecutorService flusher =
-      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("telemetry-flush", task));
+      Executors.newSingleThreadExecutor(DaemonThreads.named("telemetry-flush"));
 
   private volatile boolean closing;
 
@@ -83,7 +83,7 @@ public final class TelemetrySender implements AutoCloseable {
       sent.put(topic, meters.counter(MetricNames.TELEMETRY_SENT, "topic", name));
       lost.put(topic, meters.counter(MetricNames.TELEMETRY_LOST, "topic", name));
     }
-    this.sender = NamedThreads.daemon("telemetry", this::send);
+    this.sender = DaemonThreads.unstarted("telemetry", this::send);
     sender.start();
   }
 

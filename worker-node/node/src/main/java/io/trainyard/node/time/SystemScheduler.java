@@ -1,6 +1,6 @@
 package io.trainyard.node.time;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,8 +16,7 @@ public final class SystemScheduler implements MonotonicTimer, AutoCloseable {
   private final ScheduledExecutorService thread;
 
   public SystemScheduler(String threadName) {
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon(threadName, task));
+    this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(threadName));
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.codec.RecordCodec;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
@@ -59,7 +59,7 @@ final class TaskConsumer implements AutoCloseable {
     this.claimer = claims;
     this.onAssignment = onAssignment;
     this.onFenced = onFenced;
-    this.thread = NamedThreads.daemon("tasks", this::run);
+    this.thread = DaemonThreads.unstarted("tasks", this::run);
   }
 
   void start() {

@@ -3,11 +3,7 @@ package io.trainyard.node.download;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.download.Downloader;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,31 +90,13 @@ class DownloaderCredentialsTest extends DownloaderFixture {
         .hasMessage("the proxy needs a correct user and password");
   }
 
-  /** Needs a process of its own, as this one may have made an HTTP client already. */
   @Test
-  void sendsThePasswordForATunnel() throws Exception {
+  void sendsThePasswordForATunnel() {
+    environment.put("HTTPS_PROXY", "ann:p@ss@" + other.hostAndPort());
     other.answers(exchange -> exchange.status(403, "Content-Length: 0"));
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classes = System.getProperty("java.class.path");
-    String address = "https://" + server.hostAndPort();
-    ProcessBuilder program =
-        new ProcessBuilder(
-            java, "-cp", classes, Probe.class.getName(), address, other.hostAndPort());
 
-    byte[] output = program.redirectErrorStream(true).start().getInputStream().readAllBytes();
-
-    assertThat(new String(output, StandardCharsets.UTF_8))
-        .contains("the proxy " + other.hostAndPort() + " refuses the connection");
+    assertThatThrownBy(() -> downloader().probe(URI.create("https://" + server.hostAndPort())))
+        .hasMessage("the proxy " + other.hostAndPort() + " refuses the connection");
     assertThat(other.requests.get(0)).startsWith("CONNECT " + server.hostAndPort()).contains(LOGIN);
-  }
-
-  static final class Probe {
-    private Probe() {}
-
-    public static void main(String[] arguments) throws Exception {
-      Downloader.allowProxyPasswords();
-      new Downloader(Map.of("HTTPS_PROXY", "ann:p@ss@" + arguments[1]))
-          .probe(URI.create(arguments[0]));
-    }
   }
 }

@@ -2,16 +2,20 @@ package io.trainyard.node.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.download.Patience;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +138,32 @@ class DownloaderTest extends DownloaderFixture {
     assertDownloads();
 
     assertThat(server.requests.get(2)).contains("Range: bytes=2000-");
+  }
+
+  @Test
+  void anInterruptEndsAStalledDownloadAndKeepsItsPart() throws Exception {
+    stallTimeout = Duration.ofHours(1);
+    server.answers(
+        exchange -> {
+          exchange.send(FILE, 1000);
+          exchange.stall();
+        });
+    Path part = Download.partOf(download().target());
+    FutureTask<Void> fetch =
+        new FutureTask<>(
+            () -> {
+              downloader().fetch(download(), (bytes, of) -> {});
+              return null;
+            });
+    Thread thread = new Thread(fetch);
+    thread.start();
+    await().until(() -> part.toFile().length() == 1000);
+
+    thread.interrupt();
+
+    assertThatThrownBy(() -> fetch.get(1, TimeUnit.MINUTES))
+        .hasCauseInstanceOf(InterruptedException.class);
+    assertThat(part).hasSize(1000);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.trainyard.node.download;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -83,7 +83,7 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   public ScriptedServer() throws IOException {
-    NamedThreads.daemon("scripted-server", this::acceptAll).start();
+    DaemonThreads.start("scripted-server", this::acceptAll);
   }
 
   public void answers(Script next) {
@@ -98,7 +98,7 @@ public final class ScriptedServer implements AutoCloseable {
     try {
       while (true) {
         Socket connection = socket.accept();
-        NamedThreads.daemon("scripted-answer", () -> serve(connection)).start();
+        DaemonThreads.start("scripted-answer", () -> serve(connection));
       }
     } catch (IOException e) {
       LoggerFactory.getLogger(getClass()).debug("The server is closed", e);

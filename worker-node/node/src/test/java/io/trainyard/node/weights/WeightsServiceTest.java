@@ -10,10 +10,10 @@ import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.EncoderView.State;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.download.ScriptedServer;
 import io.trainyard.node.master.dispatch.WeightsReadiness.Answer;
-import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +113,7 @@ class WeightsServiceTest {
     assertThat(service.whyUnavailable(ENCODER)).isEmpty();
 
     lookUp("a");
-    Thread download = NamedThreads.daemon("download", background.remove());
+    Thread download = DaemonThreads.unstarted("download", background.remove());
     download.start();
     await().until(() -> service.find(ENCODER).retry() != null);
     nanos.addAndGet(Duration.ofSeconds(60).toNanos());
@@ -328,7 +328,7 @@ class WeightsServiceTest {
           exchange.stall();
         });
     service.fetch(ENCODER);
-    Thread download = NamedThreads.daemon("download", background.remove());
+    Thread download = DaemonThreads.unstarted("download", background.remove());
     download.start();
     await().until(() -> service.find(ENCODER).doneBytes() == 1000);
     return download;

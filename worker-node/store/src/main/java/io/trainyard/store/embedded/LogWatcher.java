@@ -1,6 +1,6 @@
 package io.trainyard.store.embedded;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.store.embedded.RecordTable.Range;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.Partition;
@@ -38,7 +38,7 @@ final class LogWatcher implements AutoCloseable {
   private final RecordTable table;
   private final Sql versions;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("log-watch", task));
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("log-watch"));
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private volatile Map<Partition, Range> ranges;
   private volatile long runsChangedAt = System.nanoTime();

@@ -2,8 +2,8 @@ package io.trainyard.store.embedded;
 
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.topic.Topics;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.embedded.Database.Durability;
 import io.trainyard.store.embedded.SqliteLogReader.Options;
 import io.trainyard.store.log.LogException;
@@ -43,7 +43,7 @@ final class SqliteLog implements RecordLog, AutoCloseable {
 
   /** Callers of the methods that return a future must not block. */
   private final ExecutorService requests =
-      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("log-requests", task));
+      Executors.newSingleThreadExecutor(DaemonThreads.named("log-requests"));
 
   SqliteLog(Database database, InstantSource clock) {
     this.table = new RecordTable(database);

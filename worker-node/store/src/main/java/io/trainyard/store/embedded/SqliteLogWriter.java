@@ -1,6 +1,6 @@
 package io.trainyard.store.embedded;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogWriter;
 import io.trainyard.store.log.NewRecord;
@@ -55,8 +55,7 @@ final class SqliteLogWriter implements LogWriter {
     this.deliveryTimeout = deliveryTimeout;
     this.linger = linger;
     this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> NamedThreads.daemon(purpose + "-write", task));
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(purpose + "-write"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.file;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -73,9 +74,7 @@ public final class LockFile implements Closeable {
     try {
       FutureTask<FileLock> locking =
           new FutureTask<>(() -> lock.get().channel.lock(0, Long.MAX_VALUE, shared));
-      Thread thread = new Thread(locking, "lock-file");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.start("lock-file", locking);
       locking.get(longest.toMillis(), TimeUnit.MILLISECONDS);
       return lock;
     } catch (TimeoutException e) {

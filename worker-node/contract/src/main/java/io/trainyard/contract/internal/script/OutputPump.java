@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.script;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,8 +12,7 @@ final class OutputPump {
   private volatile boolean reading;
 
   private OutputPump(InputStream from, OutputStream echo, Consumer<String> log) {
-    thread = new Thread(() -> pump(from, echo, log), "script-output");
-    thread.setDaemon(true);
+    thread = DaemonThreads.unstarted("script-output", () -> pump(from, echo, log));
   }
 
   static OutputPump start(InputStream from, OutputStream echo, Consumer<String> log) {

@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.script;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptEnd;
@@ -79,9 +80,7 @@ final class SpoolSender implements AutoCloseable {
             Thread.currentThread().interrupt();
           }
         };
-    Thread thread = new Thread(loop, name);
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start(name, loop);
   }
 
   /** Returns the next pause. */

@@ -20,20 +20,16 @@ public final class PinnedCertificate extends X509ExtendedTrustManager {
 
   private final String fingerprint;
 
-  private PinnedCertificate(String fingerprint) {
+  public PinnedCertificate(String fingerprint) {
     this.fingerprint = fingerprint;
   }
 
   public static SSLSocketFactory socketsFor(String fingerprint) {
-    return contextFor(fingerprint).getSocketFactory();
-  }
-
-  public static SSLContext contextFor(String fingerprint) {
     try {
       SSLContext context = SSLContext.getInstance("TLSv1.3");
       context.init(null, new TrustManager[] {new PinnedCertificate(fingerprint)}, null);
       context.getClientSessionContext().setSessionCacheSize(MAX_SESSIONS);
-      return context;
+      return context.getSocketFactory();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has TLS 1.3", e);
     }

@@ -3,6 +3,7 @@ package io.trainyard.node.dataset.loading;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.InMemorySplitData;
@@ -16,7 +17,6 @@ import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.ItemMetadata;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.service.NotFound;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
 import java.io.IOException;
@@ -62,9 +62,7 @@ public final class DatasetLoader implements AutoCloseable {
     this.cache = cache;
     this.limits = limits;
     this.files = new TemporaryFolder(folder, DISK_RESERVE_BYTES);
-    this.fetchers =
-        Executors.newFixedThreadPool(
-            FETCH_THREADS, task -> NamedThreads.daemon("chunk-fetch", task));
+    this.fetchers = Executors.newFixedThreadPool(FETCH_THREADS, DaemonThreads.named("chunk-fetch"));
   }
 
   private DatasetLoader(DatasetLoader shared, DatasetMemoryLimits limits) {

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.loading;
 
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkSource;
@@ -7,7 +8,6 @@ import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.parts.PartSchedule;
 import io.trainyard.data.item.parts.PartStore;
-import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class FetchedChunks implements PartStore, AutoCloseable {
   private final ItemSelector selector;
   private final Map<Integer, Future<Chunk>> fetches = new TreeMap<>();
   private final ExecutorService fetcher =
-      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("part-fetch", task));
+      Executors.newSingleThreadExecutor(DaemonThreads.named("part-fetch"));
 
   FetchedChunks(Function<Split, ChunkSource> sources, int itemsPerChunk, int capacity) {
     this.training = sources.apply(Split.TRAINING);

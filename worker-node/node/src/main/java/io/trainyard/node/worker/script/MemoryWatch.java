@@ -1,6 +1,6 @@
 package io.trainyard.node.worker.script;
 
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class MemoryWatch {
 
   void watch(Process script) {
     if (Files.isReadable(memoryInfo)) {
-      NamedThreads.daemon("script-memory", () -> poll(script)).start();
+      DaemonThreads.start("script-memory", () -> poll(script));
     }
   }
 

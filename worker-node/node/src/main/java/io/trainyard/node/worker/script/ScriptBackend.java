@@ -4,6 +4,7 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.internal.queue.ScriptWorkspace;
 import io.trainyard.contract.internal.script.ScriptHost;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.node.helper.RunToHelp;
@@ -12,7 +13,6 @@ import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingBackend;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
-import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -28,7 +28,7 @@ public final class ScriptBackend implements TrainingBackend {
   private static final Logger LOG = LoggerFactory.getLogger(ScriptBackend.class);
 
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(task -> NamedThreads.daemon("script", task));
+      Executors.newSingleThreadExecutor(DaemonThreads.named("script"));
   private final TrainingBackend engine;
   private final ScriptResources resources;
   private GpuLease reserved = GpuLease.NONE;
@@ -37,7 +37,7 @@ public final class ScriptBackend implements TrainingBackend {
     this.engine = engine;
     this.resources = resources;
     var unused =
-        Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon("script-rest", task))
+        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("script-rest"))
             .scheduleWithFixedDelay(
                 () -> resources.workspaces().all().forEach(this::deliverRest),
                 0,

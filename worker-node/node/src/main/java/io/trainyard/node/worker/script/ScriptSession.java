@@ -6,6 +6,7 @@ import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.internal.queue.ScriptWorkspace;
 import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.internal.script.ScriptHost;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
@@ -20,7 +21,6 @@ import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
-import io.trainyard.store.NamedThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -113,7 +113,7 @@ final class ScriptSession implements TrainingSession, Runnable {
                 }
                 host.stop(why);
               },
-              task -> NamedThreads.daemon("script-stop", task).start());
+              task -> DaemonThreads.start("script-stop", task));
       Steps steps = new Steps(host, stopped);
       ScriptEnd end =
           execute(

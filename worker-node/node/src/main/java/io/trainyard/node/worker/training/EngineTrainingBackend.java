@@ -2,6 +2,7 @@ package io.trainyard.node.worker.training;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.node.dataset.loading.DatasetLoader;
@@ -16,7 +17,6 @@ import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingBackend;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
-import io.trainyard.store.NamedThreads;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.cache.LinkMeter;
 import io.trainyard.store.cache.WorkerExchange;
@@ -80,7 +80,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   }
 
   private Thread newThread(Runnable task) {
-    return busyTime.watch(NamedThreads.daemon(TrainingThreads.RUN, task));
+    return busyTime.watch(DaemonThreads.unstarted(TrainingThreads.RUN, task));
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.Embedder;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.SeriesModel;
-import io.trainyard.store.NamedThreads;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,7 +17,7 @@ final class FakeEncoder {
   final List<String> events = new CopyOnWriteArrayList<>();
   final List<Integer> batches = new CopyOnWriteArrayList<>();
   final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(1, task -> NamedThreads.daemon("encoder", task));
+      new ScheduledThreadPoolExecutor(1, DaemonThreads.named("encoder"));
   final LoadedEncoder loaded = new LoadedEncoder(this::open, this::openForSeries, thread);
   volatile Runnable duringBatch = () -> {};
 

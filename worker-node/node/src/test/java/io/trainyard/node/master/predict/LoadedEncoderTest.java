@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
-import io.trainyard.store.NamedThreads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -71,7 +71,7 @@ class LoadedEncoderTest {
     fake.duringBatch =
         () -> {
           if (fake.batches.size() == 1) {
-            NamedThreads.daemon(
+            DaemonThreads.unstarted(
                     "single", () -> single.complete(fake.loaded.embed(ACCURATE, items(1))))
                 .start();
             await().until(() -> !fake.thread.getQueue().isEmpty());

@@ -2,7 +2,7 @@ package io.trainyard.store.cassandra.session;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.internal.core.context.InternalDriverContext;
-import io.trainyard.store.NamedThreads;
+import io.trainyard.contract.internal.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,8 +22,7 @@ final class CassandraNodeDiscovery implements AutoCloseable {
   private final CqlSession session;
   private final int expectedNodes;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> NamedThreads.daemon("cassandra-ring", task));
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("cassandra-ring"));
 
   static CassandraNodeDiscovery start(CqlSession session, int expectedNodes) {
     CassandraNodeDiscovery nodeDiscovery = new CassandraNodeDiscovery(session, expectedNodes);
