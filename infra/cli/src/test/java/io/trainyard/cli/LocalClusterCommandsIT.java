@@ -88,6 +88,7 @@ class LocalClusterCommandsIT {
               "box-default",
               "box.lock",
               "launch.lock",
+              "script-files",
               "supervisor.lock",
               "supervisor.log");
     }

@@ -32,10 +32,10 @@ record RecordedAnswer(
     String path, @Nullable String contentType, @Nullable String body, JsonNode answer) {
   /**
    * They describe the cluster or the moment, or word what a code beside them says. An export has no
-   * held-out answers, so no version keeps their id on import.
+   * held-out answers, so no version keeps their id on import, nor the bytes that a version added.
    */
   private static final Set<String> MAY_DIFFER =
-      Set.of("milliseconds", "loaded", "storedAt", "copies", "text", "answersId");
+      Set.of("milliseconds", "loaded", "storedAt", "copies", "text", "answersId", "addedBytes");
 
   /** Other processors round differently. */
   private static final double TOLERANCE = 1e-4;
