@@ -178,8 +178,8 @@ def test_the_order_of_day_and_month_can_be_given(prices):
     assert "01/12/2022 was read as" in prices.predict(unclear).attrs["notes"][0]
 
 
-def test_warns_of_dates_that_a_spreadsheet_has_swapped(prices):
+def test_refuses_dates_that_a_spreadsheet_has_swapped(prices):
     rows = houses(6).assign(sold=["2022-04-08", "23/06/2022"] * 3)
 
-    with pytest.warns(trainyard.DataWarning, match="probably means 2022-08-04"):
+    with pytest.raises(trainyard.TrainyardError, match="probably means 2022-08-04"):
         prices.predict(rows)

@@ -78,12 +78,20 @@ class GuidesIT {
     String mended = watched.replace("loss.backward()", "optimizer.zero_grad(); loss.backward()");
     List<String> scripts = List.of(code.get(0), watched, mended, mended);
 
+    // The worker has another Python, so the sandbox would hide this one.
+    Path environment = Path.of(python).getParent().getParent();
+    Path base = Path.of(python).toRealPath().getParent().getParent();
+
     assertThat(sessions).hasSameSizeAs(scripts);
     try {
       for (int i = 0; i < sessions.size(); i++) {
         Files.deleteIfExists(folder.resolve("model.pt"));
         Files.writeString(folder.resolve("train.py"), scripts.get(i));
-        type(sessions.get(i).replace("python train.py", python + " train.py"));
+        type(
+            sessions
+                .get(i)
+                .replace("python train.py", python + " train.py")
+                .replace("allow host", "allow host --read " + environment + " --read " + base));
       }
     } finally {
       run("sh", "-ec", "trainyard scripts deny");

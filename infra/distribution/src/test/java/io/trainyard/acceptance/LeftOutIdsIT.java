@@ -62,7 +62,7 @@ class LeftOutIdsIT {
     assertThat(after.path("testItems")).isEqualTo(before.path("testItems"));
     cluster.succeed("model", "export", "visitor-churn", "-o", onnx);
     assertThat(unzipped(onnx)).contains("Bonn", "fewer than three").doesNotContain("Hamlet");
-    cluster.succeed("continue", "visitor-churn", "--epochs", "1");
+    cluster.succeed("continue", "visitor-churn", "--epochs", "1", "--from", "best");
   }
 
   /** Writes three rows for each of 60 customers. Ten towns have one row each. */

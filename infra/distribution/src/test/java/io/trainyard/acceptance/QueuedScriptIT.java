@@ -76,8 +76,12 @@ class QueuedScriptIT extends QueuedScriptFixture {
             "" + added);
     ShellCommand.Result again = here("retry", "last");
 
-    assertThat(List.of(first.out(), again.out()))
-        .allSatisfy(out -> assertThat(out).contains("owner\n", "yek-ym eulav-ym", "*** ***"));
+    assertThat(List.of(first, again))
+        .allSatisfy(
+            run -> {
+              assertThat(run.out()).contains("owner\n", "yek-ym eulav-ym");
+              assertThat(run.err()).contains("*** ***");
+            });
     assertThat(first.out()).contains("the owner's note");
     assertThat(cluster.trainyard("scripts", "allow", "host", "--yes", "--read", home).err())
         .contains("keeps its keys");

@@ -103,14 +103,14 @@ record RecordedAnswer(
       if (!now.asText().endsWith(then.asText().split(" Without it", -1)[0])) {
         differences.add(at + " was " + then + " and is " + now);
       }
-    } else if (at.endsWith("/end/logs/offset")) {
-      // The nodes' own log lines can share a partition with those of the run.
+    } else if (at.matches(".*/end/(logs|metrics)/offset")) {
+      // The nodes' log lines and the metrics of other runs can share a partition with the run.
       if (now.asLong() < then.asLong()) {
         differences.add(at + " was " + then + " and is " + now);
       }
     } else if (at.endsWith("/end/eventId")) {
-      // Its last part is that offset.
-      if (!now.asText().startsWith(then.asText().replaceFirst("[^.]*$", ""))) {
+      // Its last two parts are those offsets.
+      if (!now.asText().startsWith(then.asText().replaceFirst("[^.]*\\.[^.]*$", ""))) {
         differences.add(at + " was " + then + " and is " + now);
       }
     } else if (at.endsWith("/notes") && then.isArray() && now.size() > then.size()) {

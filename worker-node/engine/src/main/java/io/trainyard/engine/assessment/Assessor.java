@@ -44,7 +44,13 @@ public final class Assessor {
       return new DetectorAssessor(training, diagnosis, changes).assess();
     }
     ItemPredictor predictor = new ItemPredictor(training);
-    List<ScoredPrediction> heldOut = training.scorer().scoreHeldOut(training.heldOut());
+    Scorer scorer = training.scorer().crossFitted(training.heldOut());
+    List<ScoredPrediction> heldOut =
+        training.heldOut().stream()
+            .map(
+                prediction ->
+                    scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
+            .toList();
     Optional<HeldOutEstimate> heldOutEstimate =
         HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, predictor, heldOut));
     return heldOutEstimate.isEmpty()

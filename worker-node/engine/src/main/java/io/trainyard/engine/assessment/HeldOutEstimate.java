@@ -107,7 +107,7 @@ record HeldOutEstimate(
     TrainingJob job = training.job();
     Estimate conservative =
         new ConservativeEstimate(
-                training.scorer(),
+                training.scorer().crossFitted(training.heldOut()),
                 estimator,
                 position -> job.groups().position(position.split(), position.index()),
                 split -> job.split(split).items(),

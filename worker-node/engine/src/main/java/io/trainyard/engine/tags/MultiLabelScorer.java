@@ -21,14 +21,23 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Scores the predictions of a multi-label model by their micro F1. */
-record MultiLabelScorer(List<String> tagNames, Calibration calibration) implements Scorer {
+/**
+ * Scores the predictions of a multi-label model by their micro F1.
+ *
+ * @param calibrationOf gives the calibration with which an item is scored
+ */
+record MultiLabelScorer(
+    List<String> tagNames,
+    Calibration calibration,
+    Function<ItemPosition, Calibration> calibrationOf)
+    implements Scorer {
   /** More standard deviations than for classes, because one of many tags can be lucky. */
   private static final double MIN_Z_SCORE = 4;
 
@@ -93,43 +102,43 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
 
   @Override
   public TagPrediction score(ItemPosition position, double[] label, float[] outputs) {
-    float[] probabilities = calibration.apply(outputs);
+    Calibration used = calibrationOf.apply(position);
+    float[] probabilities = used.apply(outputs);
     BitSet predicted = new BitSet();
     for (int tag = 0; tag < outputs.length; tag++) {
-      predicted.set(tag, probabilities[tag] >= calibration.plattScaling(tag).threshold());
+      predicted.set(tag, probabilities[tag] >= used.plattScaling(tag).threshold());
     }
     return new TagPrediction(position, setOf(label), predicted, probabilities);
   }
 
   /** An item that helped to choose the thresholds is scored with thresholds chosen without it. */
   @Override
-  public List<ScoredPrediction> scoreHeldOut(List<HeldOutPrediction> heldOut) {
+  public Scorer crossFitted(List<HeldOutPrediction> heldOut) {
     boolean fittedToTest =
         heldOut.stream().allMatch(item -> item.split() == Split.TEST)
             || heldOut.stream().anyMatch(item -> item.split() == Split.TEST && item.fold() > 0);
-    Predicate<HeldOutPrediction> isFitted = item -> fittedToTest || item.split() != Split.TEST;
-    List<HeldOutPrediction> fitted = heldOut.stream().filter(isFitted).toList();
+    Predicate<Split> isFitted = split -> fittedToTest || split != Split.TEST;
+    List<HeldOutPrediction> fitted =
+        heldOut.stream().filter(item -> isFitted.test(item.split())).toList();
     if (fitted.size() > MAX_CROSS_FITTED_ITEMS
-        || fitted.stream().map(MultiLabelScorer::foldOf).distinct().count() < 2) {
-      return Scorer.super.scoreHeldOut(heldOut);
+        || fitted.stream().map(item -> foldOf(item.position())).distinct().count() < 2) {
+      return this;
     }
-    List<Scorer> scorers =
+    List<Calibration> folds =
         IntStream.range(0, THRESHOLD_FOLDS).mapToObj(fold -> fittedWithout(fold, fitted)).toList();
-    return heldOut.stream()
-        .map(
-            item ->
-                (isFitted.test(item) ? scorers.get(foldOf(item)) : this)
-                    .score(item.position(), item.label(), item.outputs()))
-        .toList();
-  }
-
-  private Scorer fittedWithout(int fold, List<HeldOutPrediction> items) {
-    List<HeldOutPrediction> others = items.stream().filter(item -> foldOf(item) != fold).toList();
     return new MultiLabelScorer(
-        tagNames, new Calibration(null, null, MultiLabelCalibrator.fit(others)));
+        tagNames,
+        calibration,
+        item -> isFitted.test(item.split()) ? folds.get(foldOf(item)) : calibration);
   }
 
-  private static int foldOf(HeldOutPrediction item) {
+  private static Calibration fittedWithout(int fold, List<HeldOutPrediction> items) {
+    List<HeldOutPrediction> others =
+        items.stream().filter(item -> foldOf(item.position()) != fold).toList();
+    return new Calibration(null, null, MultiLabelCalibrator.fit(others));
+  }
+
+  private static int foldOf(ItemPosition item) {
     return (int) (item.index() % THRESHOLD_FOLDS);
   }
 

@@ -148,7 +148,7 @@ public record MultiLabelTarget(int outputSize) implements ItemTarget {
 
   @Override
   public Scorer scorer(List<String> tagNames, Calibration calibration) {
-    return new MultiLabelScorer(tagNames, calibration);
+    return new MultiLabelScorer(tagNames, calibration, item -> calibration);
   }
 
   @Override

@@ -40,11 +40,9 @@ public interface Scorer {
    */
   ScoredPrediction score(ItemPosition position, double[] label, float[] outputs);
 
-  /** Scores all held-out predictions of a model, in their order. */
-  default List<ScoredPrediction> scoreHeldOut(List<HeldOutPrediction> heldOut) {
-    return heldOut.stream()
-        .map(item -> score(item.position(), item.label(), item.outputs()))
-        .toList();
+  /** Returns a scorer that does not flatter the predictions to which the calibration was fitted. */
+  default Scorer crossFitted(List<HeldOutPrediction> heldOut) {
+    return this;
   }
 
   /** Returns the error of predicting one label where the other is correct. */

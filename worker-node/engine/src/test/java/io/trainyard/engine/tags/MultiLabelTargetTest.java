@@ -168,7 +168,7 @@ class MultiLabelTargetTest {
           target.scorer(names, new Calibration(null, null, MultiLabelCalibrator.fit(few)));
       double onNewItems = f1(scorer, weakPredictions(random, 1000));
       flattery += (f1(scorer, few) - onNewItems) / 40;
-      error += (scorer.estimate(scorer.scoreHeldOut(few), 40).value() - onNewItems) / 40;
+      error += (f1(scorer.crossFitted(few), few) - onNewItems) / 40;
     }
 
     assertThat(flattery).isGreaterThan(0.02);
