@@ -485,7 +485,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Only the tests that take long: real services, whole trainings, released clients. -->
+      <!-- Only the tests that take long: real services and whole trainings. -->
       <id>long</id>
       <properties>
         <test.suite>long</test.suite>

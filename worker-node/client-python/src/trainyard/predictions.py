@@ -33,32 +33,33 @@ def predict(
     threshold: float | None = None,
 ) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
-    other = inputs.get("other", {})
-    tags = "tagLabel" in (inputs.get("preparation") or other)
+    preparation = inputs.get("preparation", {})
+    kind = preparation.get("type")
+    tags = "tagLabel" in preparation
     query: Json = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
     query |= {} if day_first is None else {"dayFirst": day_first}
     query |= {} if threshold is None else {"threshold": threshold}
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
     new = list(new) if isinstance(new, Iterator) else new
-    if "boxLabel" in inputs.get("preparation", {}):
+    if "boxLabel" in preparation:
         return detections.detect(rest, f"{route}/predictions", query, new)
     named = [new] if isinstance(new, pd.Series) else new if isinstance(new, list) else []
     has_rows = any(isinstance(row, pd.Series) and is_row(row, inputs) for row in named[:1])
     if takes_pictures(inputs) and not has_rows and (answers := _in_memory(asker, new)) is not None:
         return answers
     items = None if new is None else as_items(new, inputs)
-    if other.get("type") == "forecast":
-        return _forecast(asker, items, other, totals)
+    if kind == "forecast":
+        return _forecast(asker, items, preparation, totals)
     if items is None:
         raise TrainyardError("INVALID_REQUEST", "Only a forecast answers without items.")
     if isinstance(items, pd.DataFrame):
-        return asker.whole(items) if "series" in inputs else asker.frame(items)
+        return asker.whole(items) if kind == "series" else asker.frame(items)
     given = [items] if isinstance(items, str | os.PathLike) else list(items)
-    texts = inputs.get("preparation", {}).get("texts", [])
+    texts = preparation.get("texts", [])
     if len(texts) == 1 and all(isinstance(item, str) for item in given):
         return asker.frame(pd.DataFrame({texts[0]["name"]: given}))
     paths = [Path(item).expanduser() for item in given]
-    if paths and ("series" in inputs or other.get("type") == "sound"):
+    if paths and kind in ("series", "sound"):
         return pd.concat([asker.whole(path) for path in paths], ignore_index=True)
     if len(paths) == 1 and _has_parts(paths[0]):
         return asker.whole(paths[0])

@@ -18,7 +18,8 @@ def propose(rest: Rest, route: str, new: Given) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     items = as_items(new, inputs)
     preparation = inputs.get("preparation", {})
-    if inputs.get("other", {}).get("type") == "forecast":
+    kind = preparation.get("type")
+    if kind == "forecast":
         raise TrainyardError("INVALID_REQUEST", "A forecast has no labels to propose.")
     if "boxLabel" in preparation:
         sentence = "A detector proposes no labels; `save_coco` saves boxes for a labelling tool."
@@ -30,7 +31,7 @@ def propose(rest: Rest, route: str, new: Given) -> pd.DataFrame:
             paths = [Path(item).expanduser() for item in given]
             found = [
                 {"file": file, "item": item} | _proposal(answer)
-                for file, item, answer in _answers(rest, route, paths, "series" in inputs)
+                for file, item, answer in _answers(rest, route, paths, kind == "series")
             ]
             return _ordered(pd.DataFrame(found, columns=["file", "item", "label", "doubt"]))
         items = pd.DataFrame({texts[0]["name"]: given})

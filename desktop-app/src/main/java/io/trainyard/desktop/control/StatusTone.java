@@ -1,7 +1,6 @@
 package io.trainyard.desktop.control;
 
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchState;
@@ -32,9 +31,6 @@ public enum StatusTone {
 
   /** A model that is not clearly better than guessing, or misses its rare class, is no success. */
   public static StatusTone of(RunView run) {
-    if (AsSent.unknown(run, "state").isPresent()) {
-      return NEUTRAL;
-    }
     return EstimateTexts.isNearChance(run)
             || EstimateTexts.missesCases(run)
             || DisplayedState.of(run) == DisplayedState.NO_CONTACT

@@ -1,16 +1,12 @@
 package io.trainyard.desktop.live;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
-import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,12 +17,15 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the metrics and log lines of one run directly from Kafka, from given offsets on. It uses no
  * consumer group and commits nothing. Not thread-safe, except {@link #wakeUp}.
  */
 final class KafkaRunDataReader implements RunDataReader {
+  private static final Logger LOG = LoggerFactory.getLogger(KafkaRunDataReader.class);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_RECORDS = 20_000;
 
@@ -95,24 +94,19 @@ final class KafkaRunDataReader implements RunDataReader {
     consumer.close(CloseOptions.timeout(Duration.ZERO));
   }
 
-  /** Reads the records of any protocol, because it only shows them. */
-  static void addTo(Batch batch, ConsumerRecord<String, byte[]> record) {
+  private static void addTo(Batch batch, ConsumerRecord<String, byte[]> record) {
     if (record.headers().lastHeader(RecordCodec.HEADER) == null || record.value() == null) {
       return;
     }
     boolean metric = record.topic().equals(Topics.METRICS.topicName());
     try {
       if (metric) {
-        batch.metrics().add(NewerJson.read(record.value(), Metric.class));
+        batch.metrics().add(Json.read(record.value(), Metric.class));
       } else {
-        batch.logs().add(NewerJson.read(record.value(), LogLine.class));
+        batch.logs().add(Json.read(record.value(), LogLine.class));
       }
-    } catch (IOException newer) {
-      var event =
-          new StreamEvent.Unknown(metric ? "metric" : "message", new String(record.value(), UTF_8));
-      batch
-          .logs()
-          .add(UnknownEvents.asLine(event, record.key(), Instant.ofEpochMilli(record.timestamp())));
+    } catch (IOException unreadable) {
+      LOG.atWarn().setCause(unreadable).log("A record of {} cannot be read", record.topic());
     }
   }
 }

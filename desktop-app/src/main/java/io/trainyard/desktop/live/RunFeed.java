@@ -14,7 +14,6 @@ import io.trainyard.contract.telemetry.LiveDataStart;
 import io.trainyard.desktop.live.FeedStatus.Source;
 import io.trainyard.desktop.live.RunDataReader.Location;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -256,7 +255,7 @@ final class RunFeed implements LiveFeeds.Feed {
     } else if (event instanceof StreamEvent.Log log) {
       delivery.deliverLogs(List.of(log.line()));
     } else if (event instanceof StreamEvent.Unknown unknown) {
-      delivery.deliverLogs(List.of(UnknownEvents.asLine(unknown, runId, Instant.now())));
+      LOG.atWarn().log("An event cannot be read: {}", unknown.text());
     } else if (event instanceof StreamEvent.Gap) {
       fillGap();
     } else if (event instanceof StreamEvent.End || event instanceof StreamEvent.Refused) {

@@ -2,7 +2,6 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.context.PageContext;
@@ -52,9 +51,7 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
                     embedded
                         ? texts.get("shell.embedded")
                         : texts.get("shell.clusterFacts", view.workers().size()));
-    String word =
-        AsSent.unknown(view.health(), "status")
-            .orElse(texts.get("shell.cluster." + state.name().toLowerCase(Locale.ROOT)));
+    String word = texts.get("shell.cluster." + state.name().toLowerCase(Locale.ROOT));
     return new ClusterCondition(StatusTone.of(state), word, facts);
   }
 

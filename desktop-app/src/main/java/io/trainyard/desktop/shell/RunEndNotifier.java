@@ -1,6 +1,5 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -63,9 +62,7 @@ final class RunEndNotifier implements AutoCloseable {
 
   /** The name of the run and how it ended. */
   static String title(Translations texts, RunView run) {
-    return AsSent.unknown(run, "state")
-        .map(word -> RunTexts.name(run) + ": " + word)
-        .orElseGet(() -> texts.get("shell.ended." + ending(run), RunTexts.name(run)));
+    return texts.get("shell.ended." + ending(run), RunTexts.name(run));
   }
 
   /** The last word of the keys that say how a run has ended. Guessing is no success. */

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.context.PageContext;
@@ -107,10 +106,7 @@ final class SideBar extends VBox implements AutoCloseable {
     String who =
         me.submitter() == null
             ? ""
-            : me.name()
-                + " · "
-                + AsSent.unknown(me, "role").orElse(texts.of("people.role.", me.role()))
-                + "\n";
+            : me.name() + " · " + texts.of("people.role.", me.role()) + "\n";
     clusterFacts.setText(who + condition.facts());
   }
 

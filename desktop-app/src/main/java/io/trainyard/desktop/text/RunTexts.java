@@ -2,7 +2,6 @@ package io.trainyard.desktop.text;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunNames;
@@ -29,7 +28,7 @@ public record RunTexts(Translations texts) {
     return name(
         run.name(),
         run.dataset(),
-        run.hasKnownKind()
+        run.script() == null
             ? RunNames.kind(run.model(), encoder, run.labelKind().hasBoxes())
             : run.modelName().toLowerCase(Locale.ROOT),
         run.runId());
@@ -61,10 +60,6 @@ public record RunTexts(Translations texts) {
 
   /** The state, or the step by which the run prepares its training. */
   public String state(RunView run) {
-    return AsSent.unknown(run, "state").orElseGet(() -> knownState(run));
-  }
-
-  private String knownState(RunView run) {
     if (EstimateTexts.isNearChance(run)) {
       return texts.get(EstimateTexts.isForecast(run) ? "state.nearRepeating" : "state.nearChance");
     }
@@ -112,7 +107,7 @@ public record RunTexts(Translations texts) {
 
   /** Whether the progress is known. A run that stopped early may have left none. */
   public static boolean isProgressKnown(RunView run) {
-    if (!run.hasKnownKind()) {
+    if (run.script() != null) {
       return run.state() == RunState.SUCCEEDED;
     }
     return !run.state().isTerminal()

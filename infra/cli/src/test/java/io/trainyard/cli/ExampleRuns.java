@@ -81,8 +81,6 @@ public final class ExampleRuns {
         null,
         null,
         null,
-        null,
-        null,
         null);
   }
 
@@ -159,8 +157,6 @@ public final class ExampleRuns {
         null,
         null,
         null,
-        null,
-        null,
         null);
   }
 
@@ -202,8 +198,6 @@ public final class ExampleRuns {
         null,
         null,
         result == null ? null : 1,
-        null,
-        null,
         null,
         null,
         null,

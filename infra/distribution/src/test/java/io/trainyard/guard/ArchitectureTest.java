@@ -326,7 +326,7 @@ class ArchitectureTest {
   @ArchTest
   static void onlyTheListsOfKindsTestWhichKindOfDataTheyHave(JavaClasses all) {
     assertThat(KindRule.filesThatTestTheKind(all))
-        .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelKinds", "ReleasedForm");
+        .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelKinds");
   }
 
   /** DatasetPublisher, TrainingData and UploadReader only copy a description into a view. */
@@ -340,7 +340,6 @@ class ArchitectureTest {
             "LabelPresenters",
             "LabelType",
             "ModelLabels",
-            "ReleasedForm",
             "ScoreMetric",
             "TrainingData",
             "UploadReader");

@@ -4,11 +4,11 @@ import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ItemsRequest;
@@ -295,7 +295,7 @@ public final class ModelsClient {
         new FileDownload(calls, call, (file, hash) -> {}, TransferProgress.NONE).saveTo(target);
     String summary = Objects.requireNonNullElse(headers.get(PredictionList.HEADER), "{}");
     try {
-      return NewerJson.read(summary.getBytes(StandardCharsets.UTF_8), PredictionList.class);
+      return Json.read(summary.getBytes(StandardCharsets.UTF_8), PredictionList.class);
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The answer lacks the header " + PredictionList.HEADER + ".", e);

@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
-import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.array.DownloadedFolderReader;
 import io.trainyard.data.array.NumpyReader;
 import io.trainyard.data.forecast.ForecastData;
@@ -98,17 +97,6 @@ public final class DataKinds {
     List<Integer> shape = dataset.training().itemShape().dimensions();
     return orPlain(dataset.preparation(), shape, dataset.balance().names())
         .match(new Kinds(dataset.features()));
-  }
-
-  /** The oldest format in which exports can hold a dataset, and workers can read it. */
-  public static int formatOf(DatasetManifest manifest) {
-    boolean plain =
-        manifest.labelFloats() == null
-            && manifest.version() == null
-            && manifest.testDrawn() == null;
-    LabelType label = LabelType.of(manifest);
-    int least = plain ? 2 : manifest.version() != null && label.kind().hasBoxes() ? 8 : 3;
-    return Math.max(least, Math.max(label.format(), of(manifest).format()));
   }
 
   /** The preparation of a dataset, also of an old table; null for MNIST and most IDX files. */

@@ -37,7 +37,7 @@ public final class RecordingKindView implements KindView {
       throws IOException {
     SeriesPreparation series =
         model
-            .map(run -> models.inputs(run).anyPreparation())
+            .map(run -> models.inputs(run).preparation())
             .filter(SeriesPreparation.class::isInstance)
             .map(SeriesPreparation.class::cast)
             .orElse(null);

@@ -177,7 +177,7 @@ public final class RunPage extends Page {
   }
 
   private MenuItem[] moreItems() {
-    boolean known = shown().stream().allMatch(RunView::hasKnownKind);
+
     Stream<MenuItem> ofRun =
         Stream.of(
                 RunCommand.STOP,
@@ -190,11 +190,10 @@ public final class RunPage extends Page {
     Stream<MenuItem> ofPage =
         Stream.of(
             item("run.export.csv", files::saveMetrics),
-            item("run.export.png", () -> files.saveCharts(known ? charts : script.charts())),
+            item("run.export.png", () -> files.saveCharts(isScript() ? script.charts() : charts)),
             item("run.reproduce", this::copyCommand));
     // A script has metrics and charts, but no command that trains it again.
-    return Stream.concat(ofRun, ofPage.limit(known ? 3 : isScript() ? 2 : 0))
-        .toArray(MenuItem[]::new);
+    return Stream.concat(ofRun, ofPage.limit(isScript() ? 2 : 3)).toArray(MenuItem[]::new);
   }
 
   private boolean isScript() {
@@ -253,9 +252,6 @@ public final class RunPage extends Page {
       charts.show(viewModel.telemetry().get(), now);
     }
     details.show(now);
-    if (before == null && !now.hasKnownKind() && !isScript()) {
-      details.openConfiguration();
-    }
     if (now.state() == RunState.FAILED) {
       failure
           .getChildren()
@@ -277,9 +273,7 @@ public final class RunPage extends Page {
     if (run != null) {
       String worker = run.worker();
       boolean trains =
-          run.stateName().equals(RunState.RUNNING.name())
-              && PreparationProgress.of(run).isEmpty()
-              && !isScript();
+          run.state() == RunState.RUNNING && PreparationProgress.of(run).isEmpty() && !isScript();
       pill.show(
           StatusTone.of(run),
           trains && worker != null

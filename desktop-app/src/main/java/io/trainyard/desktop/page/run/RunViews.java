@@ -170,24 +170,20 @@ final class RunViews extends VBox implements AutoCloseable {
     changes.open(ended.map(RunView::datasetId).orElse(""), ended.map(RunView::runId));
     boolean answers =
         done || (now != null && now.checkpoint() != null && !now.state().isTerminal());
-    // A run of an unknown kind has only its facts and its log.
     ScriptView script = now == null ? null : now.script();
-    boolean known = now == null || now.hasKnownKind() || script != null;
     Stream.of(resultTab, tryTab, addTab, useTab)
         .forEach(tab -> Nodes.setShown(tab, script == null));
     Nodes.setShown(filesTab, script != null);
     if (script != null) {
       kept.show(script);
     }
-    trainingTab.setDisable(!known);
-    networkTab.setDisable(!known);
     useTab.setDisable(!done);
     resultTab.setDisable(!done);
     // The user may be typing there when the run fails.
     tryTab.setDisable(!answers && (before == null || now == null || !tryTab.isSelected()));
     if (!done && (before == null || now == null)) {
       showResult.setVisible(false);
-      (known ? trainingTab : logTab).setSelected(true);
+      trainingTab.setSelected(true);
     }
     if (now != null && answers) {
       tryPane.show(List.of(now));

@@ -62,7 +62,7 @@ record RunFilter(
   boolean matches(RunView run, DatasetNames datasets) {
     return (state == null || DisplayedState.of(run) == state)
         && (model == null
-            || (run.hasKnownKind()
+            || (run.script() == null
                 && model.equals(ModelOption.of(run.model(), run.hyperparameters()))))
         && (!onlyScripts() || run.script() != null)
         && (dataset == null || (run.script() == null && datasets.of(run).equals(dataset)))

@@ -42,7 +42,7 @@ final class RunSettings {
   }
 
   private static @Nullable Object valueOf(HyperparameterDefinition<?> definition, RunView run) {
-    return run.hasKnownKind()
+    return run.script() == null
             && LayerSettings.applies(definition, run.model(), run.hyperparameters())
         ? run.hyperparameters().get(definition, run.model())
         : null;

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.contract.internal.facts.SentFacts;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -115,9 +114,7 @@ final class RunsTableColumns {
     RunColumn column = new RunColumn(entry -> SortValue.ofScore(scoreOf(entry.run())));
     return numeric(
         titled(column, SCORE, scores.heading(), 150),
-        entry ->
-            SentFacts.figures(entry.run())
-                .orElseGet(() -> scores.figure(entry.run(), entry.conclusion())));
+        entry -> scores.figure(entry.run(), entry.conclusion()));
   }
 
   private @Nullable Score scoreOf(RunView run) {
@@ -240,11 +237,11 @@ final class RunsTableColumns {
         id,
         width,
         entry ->
-            entry.run().hasKnownKind()
+            entry.run().script() == null
                 ? value.apply(entry.run().hyperparameters()).doubleValue()
                 : Double.NEGATIVE_INFINITY,
         entry ->
-            entry.run().hasKnownKind()
+            entry.run().script() == null
                 ? format.apply(value.apply(entry.run().hyperparameters()))
                 : LocalFormats.NONE);
   }

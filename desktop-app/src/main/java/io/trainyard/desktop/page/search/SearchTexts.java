@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.search;
 
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.search.SearchView;
@@ -32,15 +31,12 @@ record SearchTexts(Translations texts) {
   }
 
   State state(SearchView search) {
-    String word = AsSent.unknown(search, "state").orElse(texts.of("search.state.", search.state()));
+    String word = texts.of("search.state.", search.state());
     return new State(StatusTone.of(search.state()), word, ReasonTexts.of(texts, search));
   }
 
   State state(TrialView trial) {
-    String word =
-        AsSent.unknown(trial, "state")
-            .orElse(
-                new RunTexts(texts).state(DisplayedState.of(trial.state(), trial.codedReason())));
+    String word = new RunTexts(texts).state(DisplayedState.of(trial.state(), trial.codedReason()));
     return new State(StatusTone.of(trial.state()), word, ReasonTexts.of(texts, trial));
   }
 

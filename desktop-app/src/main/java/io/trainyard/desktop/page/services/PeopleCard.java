@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.services;
 
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterApi;
@@ -54,7 +53,7 @@ final class PeopleCard extends TitledCard {
     Person me = context.snapshot().me();
     if (!drawn.equals(List.of(people, me))) {
       drawn = List.of(people, me);
-      String role = AsSent.unknown(me, "role").orElse(texts.of("people.may.", me.role()));
+      String role = texts.of("people.may.", me.role());
       note().setText(texts.get("people.you", me.name(), role));
       grid.getChildren().clear();
       people.forEach(person -> addRow(person, me.role() == Role.ADMIN));
@@ -78,7 +77,7 @@ final class PeopleCard extends TitledCard {
     grid.addRow(
         row,
         LabelFactory.strong(person.name()),
-        new Label(AsSent.unknown(person, "role").orElse(texts.of("people.role.", person.role()))),
+        new Label(texts.of("people.role.", person.role())),
         facts);
     if (manages) {
       Button change = Buttons.small(texts.get("people.change"), () -> change(person));

@@ -5,7 +5,6 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.WorkerActivity;
@@ -76,7 +75,7 @@ record ServicesViewModel(
         ServiceNames.title(texts, check.name()),
         "",
         StatusTone.of(check.status()),
-        word(check, check.status()),
+        texts.of("health.", check.status()),
         List.of(texts.get("services.storage")));
   }
 
@@ -172,15 +171,9 @@ record ServicesViewModel(
         address,
         fault.map(StatusTone::of).orElseGet(() -> StatusTone.of(service.state())),
         fault
-            .flatMap(state -> health.map(check -> word(check, state)))
-            .orElseGet(
-                () ->
-                    AsSent.unknown(service, "state").orElse(texts.of("service.", service.state()))),
+            .map(state -> texts.of("health.", state))
+            .orElseGet(() -> texts.of("service.", service.state())),
         facts);
-  }
-
-  private String word(Health.Dependency check, Health.State state) {
-    return AsSent.unknown(check, "status").orElse(texts.of("health.", state));
   }
 
   private Optional<String> hitRate(ServiceKind kind) {
@@ -197,7 +190,7 @@ record ServicesViewModel(
   /** Services of a remote cluster: one entry per Kafka broker, one for each other service. */
   private List<ServiceSummary> remoteServices(ServiceKind kind, Health.Dependency dependency) {
     StatusTone tone = StatusTone.of(dependency.status());
-    String word = word(dependency, dependency.status());
+    String word = texts.of("health.", dependency.status());
     Double millis = dependency.latencyMillis();
     List<String> facts = new ArrayList<>();
     if (millis != null) {

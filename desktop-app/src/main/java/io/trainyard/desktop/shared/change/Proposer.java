@@ -100,7 +100,7 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
   private Content table(Path file, TaskProgressReporter progress) throws IOException {
     long modified = Files.getLastModifiedTime(file).toMillis();
     List<Map<String, String>> rows = rows(file, progress);
-    Optional<String> column = KindViews.itemsOf(models.inputs(runId).anyPreparation()).labelName();
+    Optional<String> column = KindViews.itemsOf(models.inputs(runId).preparation()).labelName();
     Predicate<Map<String, String>> labelled =
         row ->
             column

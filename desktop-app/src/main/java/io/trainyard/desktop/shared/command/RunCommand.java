@@ -58,7 +58,7 @@ public enum RunCommand {
   }
 
   private boolean appliesTo(RunView run) {
-    if (!run.hasKnownKind() && (this == CLONE || this == CONTINUE || this == STEER)) {
+    if (run.script() != null && (this == CLONE || this == CONTINUE || this == STEER)) {
       // Their forms would start from stand-ins.
       return false;
     }

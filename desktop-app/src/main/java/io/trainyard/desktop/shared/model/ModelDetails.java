@@ -23,7 +23,7 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
   }
 
   ModelItems items() {
-    return KindViews.itemsOf(inputs == null ? null : inputs.anyPreparation());
+    return KindViews.itemsOf(inputs == null ? null : inputs.preparation());
   }
 
   LabelType label() {
@@ -31,7 +31,7 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
   }
 
   boolean containsHistory() {
-    Preparation preparation = inputs == null ? null : inputs.anyPreparation();
+    Preparation preparation = inputs == null ? null : inputs.preparation();
     return preparation != null && preparation.containsHistory();
   }
 

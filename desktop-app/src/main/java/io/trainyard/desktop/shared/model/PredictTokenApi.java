@@ -38,6 +38,6 @@ class PredictTokenApi {
 
   /** What the model of a run takes. */
   ModelItems items(String runId) {
-    return KindViews.itemsOf(connection.client().models().inputs(runId).anyPreparation());
+    return KindViews.itemsOf(connection.client().models().inputs(runId).preparation());
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.shared.runs;
 
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.control.StatePill;
@@ -33,9 +32,7 @@ public record RunEntryTexts(Translations texts) {
       return new RunTexts(texts).state(entry.run());
     }
     SearchView search = entry.group().search();
-    return search == null
-        ? ""
-        : AsSent.unknown(search, "state").orElse(texts.of("search.state.", search.state()));
+    return search == null ? "" : texts.of("search.state.", search.state());
   }
 
   /** Shows the state in a pill. Call it only if the {@link #state} has a text. */

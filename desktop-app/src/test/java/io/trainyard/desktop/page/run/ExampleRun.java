@@ -79,8 +79,6 @@ final class ExampleRun {
         null,
         null,
         null,
-        null,
-        null,
         null);
   }
 

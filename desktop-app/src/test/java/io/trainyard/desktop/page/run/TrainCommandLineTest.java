@@ -62,7 +62,7 @@ class TrainCommandLineTest {
             json -> json.withObject("/hyperparameters").put("optimizer", "muon"));
     RunView detector =
         SampleRuns.run(
-            "b", RunState.SUCCEEDED, json -> json.put("model", "MLP").put("predictsBoxes", true));
+            "b", RunState.SUCCEEDED, json -> json.put("model", "MLP").put("predict", "BOXES"));
 
     assertThat(TrainCommandLine.of(muon))
         .contains("--adamw-factor 1")

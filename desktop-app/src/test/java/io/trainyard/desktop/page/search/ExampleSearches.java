@@ -76,8 +76,6 @@ final class ExampleSearches {
         null,
         List.of(),
         null,
-        null,
-        null,
         null);
   }
 

@@ -1,16 +1,12 @@
 package io.trainyard.desktop.page.services;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
-import io.trainyard.contract.api.Golden;
-import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -23,7 +19,6 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.ServiceStatus.State;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,29 +27,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ServicesViewModelTest {
-  @Test
-  void showsAnUnknownHealthAsItWasSent() throws IOException {
-    String sent =
-        new String(Golden.answer(Route.CLUSTER).orElseThrow(), UTF_8)
-            .replace("DEGRADED", "DRAINING");
-    ClusterView cluster = NewerJson.read(sent.getBytes(UTF_8), ClusterView.class);
-    ClusterSnapshot snapshot =
-        new ClusterSnapshot(
-            cluster,
-            null,
-            List.of(),
-            List.of(),
-            DatasetNames.NONE,
-            Instant.EPOCH,
-            ClusterSnapshot.HOST);
-
-    List<ServiceSummary> stores =
-        new ServicesViewModel(
-                new Translations(Language.ENGLISH), snapshot, null, OptionalDouble.empty())
-            .stores();
-
-    assertThat(stores).extracting(ServiceSummary::word).containsExactly("Up", "Up", "DRAINING");
-  }
 
   @Test
   void showsStartingAndHelpingWorkers() {

@@ -281,7 +281,7 @@ final class FakeModelApi extends ModelApi {
   /** The details of a model that has learned who survived a shipwreck. */
   static ModelDetails tableDetails(String runId) {
     return new ModelDetails(
-        ModelInputs.of(runId, List.of("no", "yes"), List.of(8), ShipTable.preparation()),
+        new ModelInputs(runId, List.of("no", "yes"), List.of(8), ShipTable.preparation()),
         List.of(new ClassAccuracy("no", 90, 81, 95), new ClassAccuracy("yes", 60, 46, 55)));
   }
 
@@ -344,8 +344,6 @@ final class FakeModelApi extends ModelApi {
         null,
         null,
         List.of(),
-        null,
-        null,
         null,
         null,
         null,

@@ -193,7 +193,7 @@ class PredictionCardTest {
     SoundPreparation sound = new SoundPreparation(SoundPreparation.RATE, null, null);
     api.details.put(
         "a",
-        new ModelDetails(ModelInputs.of("a", List.of("0"), sound.itemShape(), sound), List.of()));
+        new ModelDetails(new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of()));
     PredictionViewModel prediction =
         new PredictionViewModel(
             ModelRow.finished(FakeModelApi.pretrained("a", 0.9, 0.9)), api, held.tasks());

@@ -79,7 +79,7 @@ class TryDetectorTest {
           new PicturePreparation(
               PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"));
       return new ModelDetails(
-          ModelInputs.of(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes), List.of());
+          new ModelInputs(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes), List.of());
     }
 
     @Override

@@ -291,7 +291,7 @@ class TryPaneTest {
 
   private static ModelDetails details(Preparation preparation) {
     return new ModelDetails(
-        ModelInputs.of("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of());
+        new ModelInputs("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of());
   }
 
   @Test

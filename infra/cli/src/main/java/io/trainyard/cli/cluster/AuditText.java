@@ -3,7 +3,6 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.cluster.AuditReport;
-import io.trainyard.contract.internal.compat.AsSent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,10 +55,7 @@ public record AuditText(AuditReport report) {
     Table table = new Table("WAITING RUN", "STATE", ">MINUTES", "REASON");
     report
         .waiting()
-        .forEach(
-            w ->
-                table.row(
-                    w.runId(), AsSent.word(w, "state", w.state()), "" + w.minutes(), w.reason()));
+        .forEach(w -> table.row(w.runId(), w.state().name(), "" + w.minutes(), w.reason()));
     return table.lines(style);
   }
 }

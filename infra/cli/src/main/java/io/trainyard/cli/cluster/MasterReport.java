@@ -8,7 +8,6 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.text.EventText;
 import io.trainyard.contract.internal.text.Sentences;
@@ -75,14 +74,9 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
     }
     return cluster.problems().stream()
         .filter(check -> check.name().equals(service.kind().label()))
-        .flatMap(
-            check ->
-                status
-                    .faultOf(service, check)
-                    .map(fault -> AsSent.word(check, "status", fault))
-                    .stream())
+        .flatMap(check -> status.faultOf(service, check).map(Enum::name).stream())
         .findFirst()
-        .orElse(AsSent.word(service, "state", service.state()));
+        .orElse(service.state().name());
   }
 
   /** A line for each worker that trains or helps, and one for many helpers of the same run. */
@@ -112,7 +106,7 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
     if (state == Health.State.UP) {
       return List.of();
     }
-    String word = AsSent.word(health, "status", state);
+    String word = state.name();
     List<String> lines = new ArrayList<>(List.of("The cluster is " + word + ":"));
     checks.stream()
         .filter(dependency -> dependency.why() != null)

@@ -13,7 +13,7 @@ import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.internal.compat.NewerJson;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.compose.ComposeContainer;
@@ -78,7 +78,7 @@ public final class StatusCommand extends ProcessCommand {
         report.map(known -> ComputersView.of(new WorkerList(known.cluster().workers())));
     if (json) {
       console.print(
-          NewerJson.text(
+          Json.text(
               ClusterStatusJson.of(status, runs)
                   .withHealth(health)
                   .withComputers(computers, report.map(MasterReport::events))));
@@ -130,8 +130,7 @@ public final class StatusCommand extends ProcessCommand {
     Person you = client.people().me();
     MasterReport report = MasterReport.of(client);
     if (json) {
-      console.print(
-          NewerJson.text(new Remote(client.master(), you, report.cluster(), report.events())));
+      console.print(Json.text(new Remote(client.master(), you, report.cluster(), report.events())));
     } else {
       console.print(
           "This computer uses the cluster at %s, and runs nothing for it."
@@ -185,7 +184,7 @@ public final class StatusCommand extends ProcessCommand {
             ? health(containers.folder().addresses().get(0))
             : Optional.empty();
     if (json) {
-      console.print(NewerJson.text(ClusterStatusJson.of(found).withHealth(health)));
+      console.print(Json.text(ClusterStatusJson.of(found).withHealth(health)));
     } else if (found.isEmpty()) {
       console.print(
           "The cluster in containers is not running; start it with `trainyard up --compose`.");

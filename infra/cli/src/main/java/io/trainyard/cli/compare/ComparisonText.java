@@ -12,7 +12,6 @@ import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.text.Sentences;
@@ -36,7 +35,7 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
   List<String> lines(Style style) {
     Table table = new Table(titles());
     row(table, "run", Outcome::runId);
-    row(table, "state", outcome -> AsSent.word(outcome, "state", outcome.state()));
+    row(table, "state", outcome -> outcome.state().name());
     comparison.rankings().forEach(ranking -> shared(table, ranking));
     row(
         table,

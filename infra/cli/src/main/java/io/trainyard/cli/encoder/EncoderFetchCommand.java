@@ -55,7 +55,7 @@ final class EncoderFetchCommand extends ClusterCommand {
       }
     }
     if (json) {
-      output.printJson(EncoderList.of(stored));
+      output.printJson(new EncoderList(stored));
     }
     return ExitCode.OK;
   }

@@ -7,7 +7,6 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
-import io.trainyard.contract.internal.compat.AsSent;
 import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -23,7 +22,7 @@ final class EncoderListCommand extends ClusterCommand {
   public Integer call() {
     EncoderList list = context.client().encoders().list();
     Table table = new Table("ENCODER", "FOR", ">SIZE", "LICENCE", "WEIGHTS");
-    for (EncoderView encoder : list.all()) {
+    for (EncoderView encoder : list.encoders()) {
       table.row(
           encoder.name(),
           lowerCase(encoder.input()),
@@ -33,7 +32,7 @@ final class EncoderListCommand extends ClusterCommand {
     }
     context.terminal().printList(json, list, table, "This cluster knows no encoders.");
     if (!json) {
-      list.all().stream()
+      list.encoders().stream()
           .flatMap(encoder -> Stream.ofNullable(encoder.error()))
           .forEach(error -> context.terminal().printSentence(Words.safe(error)));
     }
@@ -41,7 +40,7 @@ final class EncoderListCommand extends ClusterCommand {
   }
 
   private static String state(EncoderView encoder) {
-    String state = AsSent.unknown(encoder, "state").orElse(lowerCase(encoder.state()));
+    String state = lowerCase(encoder.state());
     return encoder.state().isFetching()
         ? state + ", " + 100 * encoder.doneBytes() / encoder.bytes() + " %"
         : state;

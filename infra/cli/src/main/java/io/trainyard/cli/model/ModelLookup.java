@@ -111,7 +111,7 @@ public final class ModelLookup {
                     "Run "
                         + run.runId()
                         + (run.script() == null
-                            ? " is " + run.stateName() + " and has no model."
+                            ? " is " + run.state().name() + " and has no model."
                             : " is that of a script; `trainyard files` downloads what it has saved.")));
   }
 }

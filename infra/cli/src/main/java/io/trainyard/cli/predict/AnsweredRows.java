@@ -33,7 +33,7 @@ record AnsweredRows(AnsweredTable answers) {
 
   /** A table with the columns that show a person which row is which. */
   Table toTable(ModelInputs model) {
-    Preparation preparation = model.anyPreparation();
+    Preparation preparation = model.preparation();
     LabelType label = LabelType.of(model);
     LabelPresenter presenter = LabelPresenters.of(label.kind());
     List<String> columns = answers.columns();

@@ -19,7 +19,7 @@ record GivenFiles(CommandContext context, String model, List<Path> files) {
   private Optional<Preparation> preparation() {
     TrainyardClient client = context.client();
     return Optional.ofNullable(
-        client.models().inputs(ModelLookup.runId(client, model)).anyPreparation());
+        client.models().inputs(ModelLookup.runId(client, model)).preparation());
   }
 
   /** The model decides what a folder or a .txt file stands for, and is asked only about those. */

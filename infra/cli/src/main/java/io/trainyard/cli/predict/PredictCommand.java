@@ -186,7 +186,7 @@ public final class PredictCommand extends JsonLinesCommand {
   }
 
   private static String textColumn(ModelInputs model) {
-    Preparation preparation = model.anyPreparation();
+    Preparation preparation = model.preparation();
     if (preparation != null && preparation.texts().size() == 1) {
       return preparation.texts().get(0).name();
     }

@@ -55,7 +55,7 @@ public final class ProposeCommand extends ClusterCommand {
     String run = ModelLookup.runId(context.client(), model);
     ModelInputs inputs = models.inputs(run);
     LabelType label = LabelType.of(inputs);
-    Preparation preparation = inputs.anyPreparation();
+    Preparation preparation = inputs.preparation();
     if (preparation != null && preparation.containsHistory()) {
       throw new UsageException("A forecast has no labels to propose.");
     }

@@ -88,7 +88,7 @@ record TableClassifier(
 
   /** The rows of a forecast are future times, about which there is nothing to remark. */
   private boolean isForecast() {
-    Preparation preparation = models.inputs(run).anyPreparation();
+    Preparation preparation = models.inputs(run).preparation();
     return preparation != null && preparation.containsHistory();
   }
 

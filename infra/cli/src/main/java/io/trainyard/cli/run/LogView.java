@@ -86,7 +86,7 @@ public interface LogView {
       return "run %s is %s%s"
           .formatted(
               Words.printable(change.runId()),
-              RunText.state(change.state(), change.stateName(), change.reason(), terminal.style()),
+              RunText.state(change.state(), change.reason(), terminal.style()),
               RunText.restart(change));
     }
   }

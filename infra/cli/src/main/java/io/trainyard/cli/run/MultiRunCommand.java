@@ -20,8 +20,7 @@ abstract class MultiRunCommand extends JsonLinesCommand {
   abstract RunView send(RunsClient runs, String runId);
 
   String describe(RunView run) {
-    String state =
-        RunText.state(run.state(), run.stateName(), run.reason(), context.terminal().style());
+    String state = RunText.state(run.state(), run.reason(), context.terminal().style());
     return "Run " + run.runId() + " is " + state;
   }
 

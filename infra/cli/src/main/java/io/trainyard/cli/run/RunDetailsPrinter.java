@@ -63,9 +63,7 @@ final class RunDetailsPrinter {
 
   void print() {
     terminal.printField(
-        "state",
-        LABEL_WIDTH,
-        RunText.state(run.state(), run.stateName(), run.reason(), terminal.style()));
+        "state", LABEL_WIDTH, RunText.state(run.state(), run.reason(), terminal.style()));
     RunError error = run.error();
     if (error != null) {
       line(
@@ -85,7 +83,7 @@ final class RunDetailsPrinter {
   private void facts() {
     RunFacts facts = new RunFacts(run, Sentences.PLAIN, timeFormat::full, dataset, null, List.of());
     for (RunFacts.Group group : RunFacts.Group.values()) {
-      if (group == RunFacts.Group.SETTINGS && run.hasKnownKind()) {
+      if (group == RunFacts.Group.SETTINGS && run.script() == null) {
         line(
             facts.title(group),
             facts.of(group).stream()

@@ -31,6 +31,6 @@ public final class RunPriorityCommand extends SingleRunCommand {
   @Override
   String describe(RunView run) {
     return "Run %s has priority %s; it is %s: %s"
-        .formatted(run.runId(), run.priority(), run.stateName(), Words.safe(run.reason()));
+        .formatted(run.runId(), run.priority(), run.state().name(), Words.safe(run.reason()));
   }
 }

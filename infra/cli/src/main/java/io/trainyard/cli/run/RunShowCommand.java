@@ -40,10 +40,7 @@ public final class RunShowCommand extends ClusterCommand {
     var client = context.client();
     RunView view = client.runs().find(RunLookup.find(client, run).runId());
     Optional<RunNetwork> network =
-        Optional.of(view)
-            .filter(shown -> shown.hasKnownKind() || shown.script() != null)
-            .flatMap(
-                known -> RunExtras.of(context, "the layers", runs -> runs.network(known.runId())))
+        RunExtras.of(context, "the layers", runs -> runs.network(view.runId()))
             .map(all -> withOneSample(all, json ? Optional.empty() : all.citedSample()));
     Optional<RunChanges.Effect> effect = RunExtras.effect(context, view);
     if (json) {

@@ -8,7 +8,6 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.facts.ScriptFacts;
-import io.trainyard.contract.internal.facts.SentFacts;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.VerdictSentences;
@@ -105,7 +104,7 @@ final class RunTable {
             name == null ? "-" : name,
             ModelNames.PLAIN.of(search),
             datasets.of(search.dataset(), null),
-            search.stateName(),
+            search.state().name(),
             best == null ? trials : trials + ", best validation " + ScoreText.value(best)));
   }
 
@@ -124,7 +123,7 @@ final class RunTable {
             name == null ? "-" : name,
             ModelNames.PLAIN.of(run),
             run.dataset().isEmpty() || run.script() != null ? "-" : datasets.of(run),
-            run.stateName(),
+            run.state().name(),
             progress));
   }
 
@@ -179,6 +178,6 @@ final class RunTable {
     if (run.state() == RunState.PAUSED && saved != null) {
       return "at iteration " + QuantityFormat.count(saved.iteration());
     }
-    return run.state() == RunState.QUEUED ? run.reason() : SentFacts.figures(run).orElse("-");
+    return run.state() == RunState.QUEUED ? run.reason() : "-";
   }
 }

@@ -13,12 +13,7 @@ public final class RunText {
 
   /** Returns a text such as {@code RUNNING: runs on worker-1}, or only {@code SUCCEEDED}. */
   public static String state(RunState state, @Nullable String reason, Style style) {
-    return state(state, state.name(), reason, style);
-  }
-
-  /** The same for a state that may stand in for one with another name. */
-  public static String state(RunState state, String name, @Nullable String reason, Style style) {
-    String word = name.equals(state.name()) ? style.state(state) : name;
+    String word = style.state(state);
     if (reason == null || reason.isEmpty() || onlyRepeats(state, reason)) {
       return word;
     }

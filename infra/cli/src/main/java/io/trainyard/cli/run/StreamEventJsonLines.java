@@ -1,14 +1,11 @@
 package io.trainyard.cli.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.compat.NewerJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -34,7 +31,7 @@ public final class StreamEventJsonLines {
       return Optional.of(named("result", result.result()).put("runId", result.runId()));
     }
     if (event instanceof StreamEvent.Unknown unknown) {
-      return Optional.of(asSent(unknown));
+      return Optional.of(bare(unknown.name()).put("data", unknown.data()));
     }
     if (event instanceof StreamEvent.Gap) {
       return Optional.of(bare("gap"));
@@ -48,17 +45,10 @@ public final class StreamEventJsonLines {
     return Optional.empty();
   }
 
-  private static ObjectNode asSent(StreamEvent.Unknown event) {
-    return event
-        .fields()
-        .map(fields -> named(event.name(), fields))
-        .orElseGet(() -> bare(event.name()).put("data", event.data()));
-  }
-
   /** An object of this kind with the fields of the value. */
   public static ObjectNode named(String kind, Object value) {
     try {
-      JsonNode tree = Json.tree(NewerJson.text(value).getBytes(UTF_8));
+      JsonNode tree = Json.tree(Json.bytes(value));
       ObjectNode object = bare(kind);
       tree.properties().forEach(field -> object.set(field.getKey(), field.getValue()));
       return object;

@@ -97,7 +97,7 @@ public record QueuedScript(
           .terminal()
           .printJson(
               new ScriptMessages.Result(
-                  run.runId(), run.stateName(), run.reason(), code, null, results));
+                  run.runId(), run.state().name(), run.reason(), code, null, results));
     }
   }
 

@@ -4,7 +4,6 @@ import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.SearchesClient;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.search.SearchView;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
@@ -33,7 +32,7 @@ final class SearchControlCommand extends ClusterCommand {
         "Search %s is %s: %s"
             .formatted(
                 now.searchId(),
-                AsSent.unknown(now, "state").orElse(context.terminal().style().state(now.state())),
+                context.terminal().style().state(now.state()),
                 Words.safe(now.reason()));
     return answer(now, text);
   }

@@ -3,7 +3,6 @@ package io.trainyard.cli.search;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import java.util.ArrayList;
@@ -22,8 +21,7 @@ final class SearchDetailsText {
     Integer minutes = search.minutes();
     return "%s, %s of up to %s%s"
         .formatted(
-            AsSent.unknown(search, "method")
-                .orElse(search.method().name().toLowerCase(Locale.ROOT)),
+            search.method().name().toLowerCase(Locale.ROOT),
             QuantityFormat.count(search.runs(), "trial"),
             QuantityFormat.count(search.epochs(), "epoch"),
             minutes == null ? "" : ", " + QuantityFormat.count(minutes, "minute"));

@@ -37,7 +37,7 @@ public final class SearchListCommand extends ListCommand {
           name == null ? "-" : name,
           ModelNames.PLAIN.of(search),
           datasets.of(search.dataset(), null),
-          search.stateName(),
+          search.state().name(),
           search.endedTrials() + "/" + search.runs(),
           ScoreText.value(search.bestScore()),
           context.times().age(search.submittedAt()));

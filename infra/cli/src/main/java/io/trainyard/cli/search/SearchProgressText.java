@@ -6,7 +6,6 @@ import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.RunState;
@@ -61,11 +60,7 @@ final class SearchProgressText implements SearchProgressView {
     inFinal |= finalBegins;
     if (now.state() != state || finalBegins) {
       state = now.state();
-      line(
-          AsSent.unknown(now, "state").orElse(output.style().state(state))
-              + ": "
-              + Words.safe(now.reason())
-              + resumption(now));
+      line(output.style().state(state) + ": " + Words.safe(now.reason()) + resumption(now));
     }
     if (!Objects.equals(now.bestRunId(), bestRunId)) {
       bestRunId = now.bestRunId();

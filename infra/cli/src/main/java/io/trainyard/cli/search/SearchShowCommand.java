@@ -6,7 +6,6 @@ import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.search.SearchView;
@@ -44,10 +43,7 @@ public final class SearchShowCommand extends ClusterCommand {
     line("search", view.searchId());
     line("name", view.name());
     line("person", view.submittedBy());
-    String state =
-        AsSent.unknown(view, "state").orElse(output.style().state(view.state()))
-            + ": "
-            + Words.safe(view.reason());
+    String state = output.style().state(view.state()) + ": " + Words.safe(view.reason());
     output.printField("state", LABEL_WIDTH, state);
     line("model", ModelNames.PLAIN.of(view));
     ModelChoice choice = view.choice();

@@ -5,7 +5,6 @@ import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.TrialView;
@@ -80,7 +79,7 @@ final class TrialTable {
             Integer.toString(trial.number()),
             // The commands for runs accept the first characters of an id.
             "%.10s".formatted(trial.runId()),
-            AsSent.word(trial, "state", trial.state()),
+            trial.state().name(),
             Integer.toString(trial.epochs()),
             ScoreText.value(trial.validationScore())));
   }

@@ -3,7 +3,7 @@ package io.trainyard.cli.terminal;
 import io.trainyard.cli.text.LineWrapper;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
-import io.trainyard.contract.internal.compat.NewerJson;
+import io.trainyard.contract.codec.Json;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -72,7 +72,7 @@ public record TerminalOutput(
   }
 
   public void printJson(Object value) {
-    print(NewerJson.text(value));
+    print(Json.text(value));
   }
 
   public void printResult(boolean json, Object value, List<String> text) {

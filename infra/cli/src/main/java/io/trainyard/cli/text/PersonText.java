@@ -1,6 +1,5 @@
 package io.trainyard.cli.text;
 
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import java.util.Locale;
@@ -28,7 +27,7 @@ public final class PersonText {
   }
 
   public static String role(Person person) {
-    return AsSent.unknown(person, "role").orElse(person.role().name().toLowerCase(Locale.ROOT));
+    return person.role().name().toLowerCase(Locale.ROOT);
   }
 
   /** Only members have a limit. */

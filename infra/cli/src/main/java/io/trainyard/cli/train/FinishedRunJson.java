@@ -70,7 +70,7 @@ record FinishedRunJson(
     return new FinishedRunJson(
         "finished",
         run.runId(),
-        run.stateName(),
+        run.state().name(),
         run.modelName(),
         ModelNames.encoderOf(run.hyperparameters()),
         result == null ? run.hyperparameters().epochs() : result.epochs(),
@@ -88,6 +88,6 @@ record FinishedRunJson(
 
   private static RunError errorOf(RunView run) {
     RunError error = run.error();
-    return error == null ? RunError.of(run.stateName(), run.reason()) : error;
+    return error == null ? RunError.of(run.state().name(), run.reason()) : error;
   }
 }

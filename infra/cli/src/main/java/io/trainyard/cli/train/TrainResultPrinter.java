@@ -63,10 +63,7 @@ record TrainResultPrinter(
   private String ending(RunView run) {
     RunError error = run.error();
     String why = error == null ? run.reason() : error.message() + " (" + error.code() + ")";
-    return "Run "
-        + run.runId()
-        + " "
-        + RunText.state(run.state(), run.stateName(), why, output.style());
+    return "Run " + run.runId() + " " + RunText.state(run.state(), why, output.style());
   }
 
   private static String memory(long bytes) {

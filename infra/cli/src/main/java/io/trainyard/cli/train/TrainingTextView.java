@@ -15,7 +15,6 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.internal.facts.WorkerSentences;
@@ -148,10 +147,6 @@ final class TrainingTextView implements TrainingView {
   public void event(StreamEvent event, FollowedRunState now) {
     if (event instanceof StreamEvent.Unknown unknown) {
       line(unknown.text());
-    } else if (event instanceof StreamEvent.Change change
-        && AsSent.unknown(change.change(), "state").isPresent()) {
-      shown = null;
-      line(RunText.state(now.state(), change.change().stateName(), now.reason(), terminal.style()));
     } else if (event instanceof StreamEvent.Change change) {
       // Only a polled run distinguishes a download, which has a bar, from other reasons to wait.
       if (!polled || now.state() != RunState.QUEUED || shown != RunState.QUEUED) {

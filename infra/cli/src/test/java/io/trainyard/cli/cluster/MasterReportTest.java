@@ -1,19 +1,14 @@
 package io.trainyard.cli.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.api.Golden;
-import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -46,33 +41,6 @@ class MasterReportTest {
     assertThat(report.problems())
         .containsExactly(
             "The cluster is DEGRADED:", "  worker-1: It is not responding, and gets no runs.");
-  }
-
-  @Test
-  void showsAnUnknownHealthAsItWasSent() throws IOException {
-    String sent =
-        new String(Golden.answer(Route.CLUSTER).orElseThrow(), UTF_8)
-            .replace("DEGRADED", "DRAINING");
-    ClusterView cluster = NewerJson.read(sent.getBytes(UTF_8), ClusterView.class);
-    MasterReport report = new MasterReport(cluster, Map.of(), List.of());
-    ServiceStatus redis = up("redis", ServiceKind.REDIS);
-    LocalClusterStatus local =
-        new LocalClusterStatus(
-            LocalClusterPhase.READY,
-            "default",
-            2,
-            1,
-            1,
-            List.of(redis),
-            Map.of(),
-            null,
-            null,
-            List.of(),
-            null,
-            null);
-
-    assertThat(report.problems()).startsWith("The cluster is DRAINING:");
-    assertThat(report.state(local, redis)).isEqualTo("DRAINING");
   }
 
   @Test

@@ -45,7 +45,7 @@ class EncoderCommandsTest {
   void listsSizeLicenceAndState() {
     cluster.on(
         "/api/v1/encoders",
-        EncoderList.of(
+        new EncoderList(
             List.of(
                 in(EncoderView.State.DOWNLOADING),
                 EncoderView.of(Encoder.CHRONOS_2, EncoderView.State.MISSING, 0, null),

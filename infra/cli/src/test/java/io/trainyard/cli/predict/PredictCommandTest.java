@@ -43,7 +43,7 @@ class PredictCommandTest {
   private String lastRows = "";
   private byte[] inputs =
       Json.bytes(
-          ModelInputs.of(
+          new ModelInputs(
               "r",
               List.of("cat", "dog"),
               List.of(8, 8),
@@ -204,7 +204,7 @@ class PredictCommandTest {
             null,
             null,
             null);
-    inputs = Json.bytes(ModelInputs.of("r", List.of("1", "5"), List.of(1), table));
+    inputs = Json.bytes(new ModelInputs("r", List.of("1", "5"), List.of(1), table));
   }
 
   @Test

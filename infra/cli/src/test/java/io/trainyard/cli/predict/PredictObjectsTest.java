@@ -56,7 +56,7 @@ class PredictObjectsTest {
     cluster.on("/api/v1/models", ModelList.of(List.of(model)));
     cluster.on(
         path + "/inputs",
-        ModelInputs.of("r", List.of("fish", "ray", "shark"), List.of(28, 28, 3), boxes));
+        new ModelInputs("r", List.of("fish", "ray", "shark"), List.of(28, 28, 3), boxes));
     cluster.on(path + "/predictions", this::answer);
     for (String name : List.of("a/broken.png", "a/empty.png", "b/reef.png", "annotations.csv")) {
       write(name);

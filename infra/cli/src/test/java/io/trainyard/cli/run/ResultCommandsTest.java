@@ -279,8 +279,7 @@ class ResultCommandsTest {
     ClassFigures fish =
         new ClassFigures("fish", 100, 87, 93, 0.94, 0.87, null, null, null).withAp50(0.8);
     ObjectNode json =
-        ((ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-1"))))
-            .put("predictsBoxes", true);
+        ((ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-1")))).put("predict", "BOXES");
     json.withObjectProperty("result").putArray("confusion");
     RunView run = Json.read(Json.bytes(json), RunView.class);
     try (CommandTestCluster own = new CommandTestCluster()) {

@@ -110,8 +110,6 @@ class SearchProgressTextTest {
         null,
         List.of(),
         null,
-        null,
-        null,
         null);
   }
 

@@ -132,8 +132,7 @@ public record Backup(TrainyardHome home) {
       long checksum = writeEntries(zip, copier);
       zip.putNextEntry(new ZipEntry(MANIFEST));
       zip.write(
-          Json.bytes(
-              new Manifest(FORMAT, RecordCodec.NEWEST_PROTOCOL, now, copier.copied(), checksum)));
+          Json.bytes(new Manifest(FORMAT, RecordCodec.PROTOCOL, now, copier.copied(), checksum)));
       zip.finish();
       zip.flush();
       out.getFD().sync();

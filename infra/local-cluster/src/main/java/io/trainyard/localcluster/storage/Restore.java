@@ -124,7 +124,7 @@ public record Restore(TrainyardHome home, Path file) {
     Entry entry = all.stream().filter(Restore::isManifest).findFirst().orElseThrow(this::noBackup);
     try (InputStream in = entry.content().open()) {
       Backup.Manifest found = Json.read(in.readNBytes(MAX_MANIFEST_BYTES), Backup.Manifest.class);
-      if (found.format() > Backup.FORMAT || found.protocol() > RecordCodec.NEWEST_PROTOCOL) {
+      if (found.format() > Backup.FORMAT || found.protocol() > RecordCodec.PROTOCOL) {
         throw new LocalClusterException(
             "A newer version of Trainyard has made this backup; upgrade first.");
       }

@@ -240,7 +240,7 @@ class GatewayPeopleTest extends RunningGateway {
             "name",
             "laptop",
             "protocol",
-            new ProgramProtocol("0.5.0", RecordCodec.NEWEST_PROTOCOL, 2));
+            new ProgramProtocol("0.5.0", RecordCodec.PROTOCOL, 2));
 
     assertThat(ask(ofVersion050).problem()).contains("Trainyard 0.5.0", "upgrade this computer");
   }

@@ -100,8 +100,6 @@ final class ManyRunsConnection implements ClusterConnection {
         null,
         null,
         null,
-        null,
-        null,
         null);
   }
 

@@ -29,12 +29,6 @@ public record Comparison(
   public static final int MIN_RUNS = 2;
   public static final int MAX_RUNS = 10;
 
-  /** The released name of {@link #MIN_RUNS}. */
-  public static final int FEWEST = MIN_RUNS;
-
-  /** The released name of {@link #MAX_RUNS}. */
-  public static final int MOST = MAX_RUNS;
-
   /** This is enough, because any selection has the last, the lowest and the highest values. */
   private static final int METRIC_POINTS = 10;
 

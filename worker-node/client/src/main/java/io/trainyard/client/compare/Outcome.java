@@ -1,8 +1,7 @@
 package io.trainyard.client.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.trainyard.contract.internal.compat.NewerJson;
-import io.trainyard.contract.internal.compat.ReleasedForm;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -31,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param validationError validation error after each epoch; null unless the label is a number
  * @param testError mean absolute error on the test split; null unless the label is a number
  * @param estimate the score to expect on new items; null until the run has succeeded
- * @param predictsBoxes true if the label is boxes, so that the accuracies are the mAP50; otherwise
- *     null
+ * @param predict the kind of label, which says what the accuracies measure; null for classes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Outcome(
@@ -50,7 +48,7 @@ public record Outcome(
     @Nullable Curve validationError,
     @Nullable Double testError,
     @Nullable Estimate estimate,
-    @Nullable Boolean predictsBoxes) {
+    @Nullable LabelKind predict) {
 
   /**
    * Summarises a run.
@@ -69,50 +67,43 @@ public record Outcome(
             .map(Metric.Epoch.class::cast)
             .toList();
     RunResult result = run.result();
-    Outcome outcome =
-        new Outcome(
-            run.runId(),
-            run.name(),
-            run.state(),
-            Curve.ofLoss(batches.stream().map(Metric.Iteration::loss).toList()),
-            Curve.ofLoss(
-                epochs.stream()
-                    .map(Metric.Epoch::validationLoss)
-                    .filter(Objects::nonNull)
-                    .toList()),
-            curve(ScoreMetric.ACCURACY, epochs),
-            Score.accuracyOf(run.testScore()),
-            result == null ? null : result.testLoss(),
-            speed(result, batches),
-            seconds(run),
-            EarlyStopping.epochOf(run),
-            curve(ScoreMetric.ERROR, epochs),
-            Score.errorOf(run.testScore()),
-            result == null ? null : result.withEstimate().estimate(),
-            ReleasedForm.Label.of(run.labelKind()).boxes());
-    return NewerJson.withWordOf(run, "state", outcome);
+    return new Outcome(
+        run.runId(),
+        run.name(),
+        run.state(),
+        Curve.ofLoss(batches.stream().map(Metric.Iteration::loss).toList()),
+        Curve.ofLoss(
+            epochs.stream().map(Metric.Epoch::validationLoss).filter(Objects::nonNull).toList()),
+        curve(ScoreMetric.ACCURACY, epochs),
+        Score.accuracyOf(run.testScore()),
+        result == null ? null : result.testLoss(),
+        speed(result, batches),
+        seconds(run),
+        EarlyStopping.epochOf(run),
+        curve(ScoreMetric.ERROR, epochs),
+        Score.errorOf(run.testScore()),
+        result == null ? null : result.withEstimate().estimate(),
+        run.predict());
   }
 
   /** A script has only the losses that the master recognises. */
   static Outcome ofScript(RunView run, ScriptSeries series) {
-    Outcome outcome =
-        new Outcome(
-            run.runId(),
-            run.name(),
-            run.state(),
-            loss(series, series.loss()),
-            loss(series, series.validationLoss()),
-            null,
-            null,
-            null,
-            null,
-            seconds(run),
-            null,
-            null,
-            null,
-            null,
-            null);
-    return NewerJson.withWordOf(run, "state", outcome);
+    return new Outcome(
+        run.runId(),
+        run.name(),
+        run.state(),
+        loss(series, series.loss()),
+        loss(series, series.validationLoss()),
+        null,
+        null,
+        null,
+        null,
+        seconds(run),
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static @Nullable Curve loss(ScriptSeries series, @Nullable String name) {
@@ -156,11 +147,10 @@ public record Outcome(
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
-    if (estimate != null && predictsBoxes == null) {
+    ScoreMetric ofLabel = predict == null ? ScoreMetric.ACCURACY : ScoreMetric.forLabel(predict);
+    if (estimate != null && ofLabel != ScoreMetric.MAP50) {
       return estimate.score().metric();
     }
-    return validationError == null && testError == null
-        ? ScoreMetric.forLabel(new ReleasedForm.Label(null, null, predictsBoxes).kind())
-        : ScoreMetric.ERROR;
+    return validationError == null && testError == null ? ofLabel : ScoreMetric.ERROR;
   }
 }

@@ -71,7 +71,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     }
 
     String of(RunView run) {
-      if (!run.hasKnownKind() && this != MODEL && this != DATASET) {
+      if (run.script() != null && this != MODEL && this != DATASET) {
         return "-";
       }
       return switch (this) {
@@ -143,7 +143,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
   }
 
   private static <T> String value(HyperparameterDefinition<T> known, RunView run) {
-    return run.hasKnownKind() && LayerSettings.applies(known, run.model(), run.hyperparameters())
+    return run.script() == null && LayerSettings.applies(known, run.model(), run.hyperparameters())
         ? known.type().toText(run.hyperparameters().get(known, run.model()))
         : NONE;
   }

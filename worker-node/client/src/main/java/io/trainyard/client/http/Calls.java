@@ -1,13 +1,11 @@
 package io.trainyard.client.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.internal.http.HttpAttempt;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
@@ -80,19 +78,16 @@ public final class Calls {
 
   /**
    * Sends the request and passes on each element of an array in the answer, with one of them in
-   * memory at a time. Leaves out those of an unknown subtype.
+   * memory at a time.
    *
    * @param field name of the array, a field of the answer
    */
   public <T> void forEach(Call call, String field, Class<T> type, Consumer<T> action) {
     Response answer = open(call);
     try (InputStream body = answer.body().byteStream()) {
-      MappingIterator<JsonNode> elements = Json.elements(body, field, JsonNode.class);
+      MappingIterator<T> elements = Json.elements(body, field, type);
       while (elements.hasNextValue()) {
-        JsonNode element = elements.nextValue();
-        if (!NewerJson.isUnknown(element, type)) {
-          action.accept(NewerJson.read(element, type));
-        }
+        action.accept(elements.nextValue());
       }
     } catch (JsonProcessingException e) {
       throw foreign(call, answer, e);
@@ -203,7 +198,7 @@ public final class Calls {
 
   private static <T> T read(Call call, Answer answer, Class<T> type) {
     try {
-      return NewerJson.read(answer.body(), type);
+      return Json.read(answer.body(), type);
     } catch (IOException e) {
       throw foreign(call, answer.head(), e);
     }

@@ -1,11 +1,11 @@
 package io.trainyard.client.http;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.compat.NewerJson;
 import java.io.IOException;
 import java.net.URI;
 import okhttp3.Response;
@@ -31,7 +31,7 @@ final class Refusal {
   static TrainyardException of(Call call, Response answer, byte[] body) {
     if (hasType(answer, Problem.MEDIA_TYPE)) {
       try {
-        return new TrainyardException(NewerJson.read(body, Problem.class), null);
+        return new TrainyardException(Json.read(body, Problem.class), null);
       } catch (IOException e) {
         return notTrainyard(call, answer, e);
       }

@@ -1,7 +1,6 @@
 package io.trainyard.client.stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -27,11 +26,6 @@ public record RunChange(
     @Nullable Long resumedFrom,
     @Nullable Instant since,
     @Nullable RunError error) {
-  /** The name of the state, also of one that only a newer master knows. */
-  public String stateName() {
-    return AsSent.word(this, "state", state);
-  }
-
   /** For a run that waits for another reason than before. */
   public static RunChange ofWaiting(RunView run) {
     return new RunChange(

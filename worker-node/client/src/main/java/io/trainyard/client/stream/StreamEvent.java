@@ -1,17 +1,11 @@
 package io.trainyard.client.stream;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 
 /** An event of an {@link EventStream}: either from the cluster or about the connection. */
 public sealed interface StreamEvent {
@@ -33,16 +27,8 @@ public sealed interface StreamEvent {
   /** The run has ended, and with it the stream. */
   record End(String data) implements StreamEvent {}
 
-  /** An event that this version does not know. */
+  /** An event that cannot be read. */
   record Unknown(String name, String data) implements StreamEvent {
-    /** Empty unless the data is a JSON object. */
-    public Optional<JsonNode> fields() {
-      try {
-        return Optional.of(Json.tree(data.getBytes(UTF_8))).filter(JsonNode::isObject);
-      } catch (IOException plainText) {
-        return Optional.empty();
-      }
-    }
 
     /** The event as it was sent, safe to print. */
     public String text() {

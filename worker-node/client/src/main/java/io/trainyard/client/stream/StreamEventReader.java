@@ -3,7 +3,6 @@ package io.trainyard.client.stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -16,9 +15,9 @@ final class StreamEventReader {
     byte[] json = data.getBytes(UTF_8);
     try {
       return switch (name) {
-        case "message" -> new StreamEvent.Log(NewerJson.read(json, LogLine.class));
-        case "metric" -> new StreamEvent.Point(NewerJson.read(json, Metric.class));
-        case "state" -> new StreamEvent.Change(NewerJson.read(json, RunChange.class));
+        case "message" -> new StreamEvent.Log(Json.read(json, LogLine.class));
+        case "metric" -> new StreamEvent.Point(Json.read(json, Metric.class));
+        case "state" -> new StreamEvent.Change(Json.read(json, RunChange.class));
         case "result" -> result(json);
         case "gap" -> new StreamEvent.Gap(data);
         case "reset" -> new StreamEvent.Reset(data);
@@ -32,6 +31,6 @@ final class StreamEventReader {
 
   private static StreamEvent result(byte[] json) throws IOException {
     String runId = Json.tree(json).path("runId").asText();
-    return new StreamEvent.Result(runId, NewerJson.read(json, RunResult.class));
+    return new StreamEvent.Result(runId, Json.read(json, RunResult.class));
   }
 }

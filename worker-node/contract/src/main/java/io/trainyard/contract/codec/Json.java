@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The JSON codec of all processes. Thread-safe. Its output contains no control characters, so it is
  * safe to print to a terminal. Instants are in ISO 8601. {@link #readStrict} rejects unknown fields
- * and is for requests; {@link #read} ignores them and is for data from processes of other versions.
+ * and is for requests; {@link #read} ignores them. Both read what released versions stored, through
+ * {@link StoredJsonUpgrader}.
  */
 public final class Json {
   private static final int MAX_DEPTH = 32;
@@ -35,6 +37,7 @@ public final class Json {
       JsonMapper.builder()
           .addModule(new JavaTimeModule())
           .addModule(new Jdk8Module())
+          .addModule(new SimpleModule().setDeserializerModifier(new StoredJsonUpgrader()))
           .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -67,11 +70,6 @@ public final class Json {
   }
 
   private Json() {}
-
-  /** The settings of this codec, for one that differs in a few. */
-  public static JsonMapper.Builder rebuild() {
-    return LENIENT.rebuild();
-  }
 
   public static byte[] bytes(Object value) {
     try {

@@ -15,30 +15,21 @@ public final class RecordCodec {
   /** The name of the record header. Its value is the protocol's major version in ASCII. */
   public static final String HEADER = "trainyard";
 
-  /** The version of records that all released nodes understand. */
-  public static final int PROTOCOL = 1;
-
-  /** The newest version that this node understands. */
-  public static final int NEWEST_PROTOCOL = 4;
+  /**
+   * The version in the header of all new records. It rises with every release, so a node of an
+   * older one stops taking runs at the first such record. Records of all earlier versions are read.
+   */
+  public static final int PROTOCOL = DataFormat.CURRENT;
 
   private static final Set<String> KNOWN_VERSIONS =
-      IntStream.rangeClosed(PROTOCOL, NEWEST_PROTOCOL)
+      IntStream.rangeClosed(1, PROTOCOL)
           .mapToObj(Integer::toString)
           .collect(Collectors.toUnmodifiableSet());
 
   private RecordCodec() {}
 
   public static byte[] headerValue() {
-    return headerValue(PROTOCOL);
-  }
-
-  /**
-   * The header of a record.
-   *
-   * @param protocol the lowest version whose nodes understand the record
-   */
-  public static byte[] headerValue(int protocol) {
-    return Integer.toString(protocol).getBytes(StandardCharsets.US_ASCII);
+    return Integer.toString(PROTOCOL).getBytes(StandardCharsets.US_ASCII);
   }
 
   /** The result of decoding a record. */
@@ -60,8 +51,7 @@ public final class RecordCodec {
     }
     String version = new String(header, StandardCharsets.US_ASCII);
     if (!KNOWN_VERSIONS.contains(version)) {
-      return new Decoded.Unreadable<>(
-          "protocol " + version + ", this node uses " + NEWEST_PROTOCOL);
+      return new Decoded.Unreadable<>("protocol " + version + ", this node uses " + PROTOCOL);
     }
     if (value == null) {
       return new Decoded.Unreadable<>("a Trainyard record without a value");

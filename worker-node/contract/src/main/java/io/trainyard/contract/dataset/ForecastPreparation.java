@@ -77,11 +77,6 @@ public record ForecastPreparation(
   }
 
   @Override
-  public boolean derivesInputs() {
-    return true;
-  }
-
-  @Override
   public boolean containsHistory() {
     return true;
   }

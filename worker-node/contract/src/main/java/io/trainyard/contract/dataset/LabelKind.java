@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 public enum LabelKind {
   CLASSES,
   NUMBER,
-  /** Released clients cannot read this constant, so no answer of the master has it. */
   TAGS,
   /** Like {@link #TAGS}, it is in no answer. */
   BOXES;

@@ -64,11 +64,6 @@ public sealed interface Preparation
     return null;
   }
 
-  /** Returns whether it has inputs that version 0.2.0 would drop, such as {@link DerivedInput}s. */
-  default boolean derivesInputs() {
-    return false;
-  }
-
   /** Whether a model has the latest values of its data, and so answers without being given any. */
   default boolean containsHistory() {
     return false;

@@ -44,11 +44,6 @@ public record SoundPreparation(
   }
 
   @Override
-  public boolean derivesInputs() {
-    return true;
-  }
-
-  @Override
   public FolderUse folderUse() {
     return FolderUse.WHOLE;
   }

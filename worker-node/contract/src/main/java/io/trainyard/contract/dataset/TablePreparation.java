@@ -70,16 +70,6 @@ public record TablePreparation(
   }
 
   @Override
-  public boolean derivesInputs() {
-    return inputs.stream()
-        .anyMatch(
-            input ->
-                input instanceof InputColumn.CategoryInput category
-                    ? !category.parts().isEmpty()
-                    : input.size() > 1);
-  }
-
-  @Override
   public Integer learnedColumnCount() {
     return learnedColumns().size();
   }

@@ -8,7 +8,6 @@ public enum ReasonCode {
   WORKER_STARTING,
   /** All slots are taken (busy workers, all workers, runs before it in the queue). */
   NO_FREE_WORKER,
-  NO_UPGRADED_WORKER,
   /** The next attempt starts after a delay (seconds, number of the last attempt). */
   RETRY,
   /** The master looks up the dataset (dataset). */

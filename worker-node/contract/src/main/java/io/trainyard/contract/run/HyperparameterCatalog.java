@@ -33,32 +33,28 @@ public final class HyperparameterCatalog {
   private static final List<HyperparameterDefinition<?>> DECLARED = new ArrayList<>();
 
   public static final HyperparameterDefinition<Long> EPOCHS =
-      since(
-          1,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "epochs",
               BASIC,
               new WholeNumber(1, Hyperparameters.MAX_EPOCHS),
               model -> (long) model.defaults.epochs()));
   public static final HyperparameterDefinition<Long> BATCH_SIZE =
-      since(
-          1,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "batchSize",
               BASIC,
               new WholeNumber(1, Hyperparameters.LARGEST_BATCH),
               model -> (long) model.defaults.batchSize()));
   public static final HyperparameterDefinition<Double> LEARNING_RATE =
-      since(
-          1,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "learningRate",
               BASIC,
               new DecimalNumber(0, false, Hyperparameters.HIGHEST_LEARNING_RATE),
               model -> model.defaults.learningRate()));
   public static final HyperparameterDefinition<Long> SEED =
-      since(
-          1,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "seed",
               BASIC,
@@ -66,8 +62,7 @@ public final class HyperparameterCatalog {
               model -> model.defaults.seed()));
 
   public static final HyperparameterDefinition<String> ENCODER =
-      since(
-          2,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "encoder",
               NETWORK,
@@ -77,14 +72,12 @@ public final class HyperparameterCatalog {
                       .toList()),
               model -> model == ModelType.MLP ? Encoder.NONE : null));
   public static final HyperparameterDefinition<Boolean> FINE_TUNE =
-      since(
-          5,
+      declare(
           new HyperparameterDefinition.Builder<>(
                   "fineTune", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null)
               .onlyFor(not(LabelKind::hasBoxes)));
   public static final HyperparameterDefinition<String> RECIPE =
-      since(
-          2,
+      declare(
           new HyperparameterDefinition.Builder<>(
                   "recipe",
                   NETWORK,
@@ -93,23 +86,20 @@ public final class HyperparameterCatalog {
               .onlyFor(not(LabelKind::hasBoxes)));
 
   public static final HyperparameterDefinition<Boolean> TREES =
-      since(
-          3,
+      declare(
           new HyperparameterDefinition.Builder<>(
                   "trees", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null)
               .onlyFor(LabelKind::isOneValue));
   public static final HyperparameterDefinition<List<Integer>> UNITS =
-      since(1, layers("units", 8, 4096));
+      declare(layers("units", 8, 4096));
   public static final HyperparameterDefinition<List<Integer>> FILTERS =
-      since(1, layers("filters", 5, 512));
+      declare(layers("filters", 5, 512));
   public static final HyperparameterDefinition<String> LAYERS =
-      since(
-          6,
+      declare(
           new HyperparameterDefinition.Builder<>(
               LayerText.KEY, NETWORK, new HyperparameterType.Layers(), model -> LayerText.AUTO));
   public static final HyperparameterDefinition<Long> RESOLUTION =
-      since(
-          7,
+      declare(
           new HyperparameterDefinition.Builder<>(
                   "resolution",
                   NETWORK,
@@ -118,83 +108,71 @@ public final class HyperparameterCatalog {
               .onlyFor(LabelKind::hasBoxes));
 
   public static final HyperparameterDefinition<Double> DROPOUT =
-      since(1, number("dropout", NETWORK, 0.9));
+      declare(number("dropout", NETWORK, 0.9));
 
   public static final HyperparameterDefinition<String> OPTIMIZER =
-      since(
-          1, choice("optimizer", LEARNING, "adam", "adamw", "sgd", "muon").optionSince("muon", 6));
+      declare(choice("optimizer", LEARNING, "adam", "adamw", "sgd", "muon"));
   public static final HyperparameterDefinition<Double> ADAMW_FACTOR =
-      since(
-          7,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "adamwFactor", LEARNING, new DecimalNumber(0, false, 100), model -> 1.0));
 
   public static final HyperparameterDefinition<Double> WEIGHT_DECAY =
-      since(1, number("weightDecay", LEARNING, 1));
+      declare(number("weightDecay", LEARNING, 1));
   public static final HyperparameterDefinition<String> SCHEDULE =
-      since(
-          1,
-          choice("schedule", LEARNING, "constant", "cosine", "step", "linear")
-              .optionSince("linear", 6));
+      declare(choice("schedule", LEARNING, "constant", "cosine", "step", "linear"));
   public static final HyperparameterDefinition<Double> WARMUP_EPOCHS =
-      since(1, number("warmupEpochs", LEARNING, 100));
+      declare(number("warmupEpochs", LEARNING, 100));
   public static final HyperparameterDefinition<Double> LABEL_SMOOTHING =
-      since(6, number("labelSmoothing", LEARNING, 0.5).onlyFor(LabelKind::isOneClass));
+      declare(number("labelSmoothing", LEARNING, 0.5).onlyFor(LabelKind::isOneClass));
   public static final HyperparameterDefinition<Double> CLIP_NORM =
-      since(6, number("clipNorm", LEARNING, 1000));
+      declare(number("clipNorm", LEARNING, 1000));
   public static final HyperparameterDefinition<String> CLASS_WEIGHTS =
-      since(
-          1, choice("classWeights", LEARNING, "equal", "balanced").onlyFor(LabelKind::isOneClass));
+      declare(choice("classWeights", LEARNING, "equal", "balanced").onlyFor(LabelKind::isOneClass));
 
   public static final HyperparameterDefinition<String> ANSWER =
-      since(
-          5,
+      declare(
           choice("answer", LEARNING, Sums.TYPICAL, Sums.EXPECTED)
               .onlyFor(not(LabelKind::hasClasses)));
   public static final HyperparameterDefinition<String> GRADIENT =
-      since(5, choice("gradient", LEARNING, "auto", "exact"));
+      declare(choice("gradient", LEARNING, "auto", "exact"));
   public static final HyperparameterDefinition<Long> FOLDS =
-      since(
-          2,
+      declare(
           new HyperparameterDefinition.Builder<>(
                   "folds", LEARNING, new WholeNumber(1, 20), model -> 1L)
               .onlyFor(not(LabelKind::hasBoxes)));
 
   public static final HyperparameterDefinition<Double> SHIFT =
-      since(1, number("shift", AUGMENTATION, 0.5).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("shift", AUGMENTATION, 0.5).onlyFor(not(LabelKind::hasBoxes)));
   public static final HyperparameterDefinition<Double> ROTATION =
-      since(1, number("rotation", AUGMENTATION, 180).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("rotation", AUGMENTATION, 180).onlyFor(not(LabelKind::hasBoxes)));
   public static final HyperparameterDefinition<Double> ZOOM =
-      since(1, number("zoom", AUGMENTATION, 0.5).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("zoom", AUGMENTATION, 0.5).onlyFor(not(LabelKind::hasBoxes)));
   public static final HyperparameterDefinition<Boolean> MIRROR =
-      since(
-          1,
+      declare(
           new HyperparameterDefinition.Builder<>(
                   "mirror", AUGMENTATION, new Switch(), model -> false)
               .onlyFor(not(LabelKind::hasBoxes)));
   public static final HyperparameterDefinition<Boolean> MIRROR_AVERAGING =
-      since(
-          7,
+      declare(
           new HyperparameterDefinition.Builder<>(
                   "mirrorAveraging", AUGMENTATION, new Switch(), model -> true)
               .onlyFor(not(LabelKind::hasBoxes)));
 
   public static final HyperparameterDefinition<Double> BRIGHTNESS =
-      since(1, number("brightness", AUGMENTATION, 0.9).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("brightness", AUGMENTATION, 0.9).onlyFor(not(LabelKind::hasBoxes)));
 
   public static final HyperparameterDefinition<String> TIME =
-      since(
-          7,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "time", STOPPING, new HyperparameterType.Time(), model -> TimeText.STANDARD));
 
   public static final HyperparameterDefinition<Long> PATIENCE =
-      since(
-          1,
+      declare(
           new HyperparameterDefinition.Builder<>(
               "patience", STOPPING, new WholeNumber(0, 1000), model -> 0L));
   public static final HyperparameterDefinition<String> KEEP =
-      since(1, choice("keep", STOPPING, "auto", "last", "best"));
+      declare(choice("keep", STOPPING, "auto", "last", "best"));
 
   private static final List<HyperparameterDefinition<?>> ALL = List.copyOf(DECLARED);
 
@@ -223,10 +201,9 @@ public final class HyperparameterCatalog {
     return name.replace("-", "").toLowerCase(Locale.ROOT);
   }
 
-  /** Declares a hyperparameter that a version has introduced: 6 for 0.6.0. */
-  private static <T> HyperparameterDefinition<T> since(
-      int version, HyperparameterDefinition.Builder<T> described) {
-    HyperparameterDefinition<T> definition = described.since(version);
+  private static <T> HyperparameterDefinition<T> declare(
+      HyperparameterDefinition.Builder<T> described) {
+    HyperparameterDefinition<T> definition = described.build();
     DECLARED.add(definition);
     return definition;
   }

@@ -5,9 +5,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.Function;
@@ -36,17 +34,13 @@ public final class HyperparameterDefinition<T> {
   private final HyperparameterType<T> type;
   private final Function<ModelType, @Nullable T> defaults;
   private final Predicate<LabelKind> labels;
-  private final int since;
-  private final Map<String, Integer> laterOptions;
 
-  private HyperparameterDefinition(Builder<T> described, int since) {
+  private HyperparameterDefinition(Builder<T> described) {
     this.key = described.key;
     this.group = described.group;
     this.type = described.type;
     this.defaults = described.defaults;
     this.labels = described.labels;
-    this.since = since;
-    this.laterOptions = Map.copyOf(described.laterOptions);
   }
 
   /** Describes a hyperparameter, which applies to all labels unless it says otherwise. */
@@ -55,7 +49,6 @@ public final class HyperparameterDefinition<T> {
     private final Group group;
     private final HyperparameterType<T> type;
     private final Function<ModelType, @Nullable T> defaults;
-    private final Map<String, Integer> laterOptions = new HashMap<>();
     private Predicate<LabelKind> labels = label -> true;
 
     /**
@@ -78,25 +71,9 @@ public final class HyperparameterDefinition<T> {
       return this;
     }
 
-    /** Marks an option that is newer than the hyperparameter. */
-    Builder<T> optionSince(String option, int version) {
-      laterOptions.put(option, version);
-      return this;
+    HyperparameterDefinition<T> build() {
+      return new HyperparameterDefinition<>(this);
     }
-
-    HyperparameterDefinition<T> since(int version) {
-      return new HyperparameterDefinition<>(this, version);
-    }
-  }
-
-  /** The version that introduced it: 6 for 0.6.0. */
-  public int since() {
-    return since;
-  }
-
-  /** The version that introduced this value of it. */
-  public int since(Object value) {
-    return laterOptions.getOrDefault(value.toString(), since);
   }
 
   /** Why it must keep its default with this label; empty if it is free. */

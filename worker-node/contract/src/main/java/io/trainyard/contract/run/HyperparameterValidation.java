@@ -3,8 +3,6 @@ package io.trainyard.contract.run;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.compat.NewerValue;
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.layers.LayerText;
 import java.util.Collections;
@@ -25,11 +23,8 @@ final class HyperparameterValidation {
     }
     Map<String, Object> valid = new TreeMap<>();
     values.forEach(
-        (field, value) -> {
-          String key = ReleasedForm.keyOf(field);
-          if (value instanceof NewerValue) {
-            valid.put(key, value);
-          } else if (value != null) {
+        (key, value) -> {
+          if (value != null) {
             valid.put(key, find(key).<Object>map(known -> known.fromJson(value)).orElse(value));
           }
         });
@@ -44,7 +39,7 @@ final class HyperparameterValidation {
     // A request may repeat the hyperparameters of a run.
     Map<String, Object> given = values == null ? Map.of() : LayerSettings.unmarked(values);
     for (String field : given.keySet()) {
-      if (find(ReleasedForm.keyOf(field)).isEmpty()) {
+      if (find(field).isEmpty()) {
         throw unknownField(field, request);
       }
     }
@@ -134,18 +129,7 @@ final class HyperparameterValidation {
           case "seed" -> values.seed();
           default -> values.additional().get(wanted.key());
         };
-    return value instanceof NewerValue newer
-        ? newerOption(wanted, newer)
-        : Optional.ofNullable(value).map(wanted::fromJson);
-  }
-
-  /** Only an option can be returned as it is; any other value leaves the default. */
-  @SuppressWarnings("unchecked") // The values of a choice are strings.
-  private static <T> Optional<T> newerOption(HyperparameterDefinition<T> wanted, NewerValue value) {
-    HyperparameterType<?> type = wanted.type();
-    return type instanceof HyperparameterType.Choice
-        ? Optional.of((T) value.toString())
-        : Optional.empty();
+    return Optional.ofNullable(value).map(wanted::fromJson);
   }
 
   private static Optional<HyperparameterDefinition<?>> find(String key) {

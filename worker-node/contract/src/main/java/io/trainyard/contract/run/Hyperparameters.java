@@ -2,17 +2,14 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * The hyperparameters of a run. The constructor rejects values that are out of range and names the
@@ -31,13 +28,9 @@ public record Hyperparameters(
     int batchSize,
     double learningRate,
     long seed,
-    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = ReleasedForm.Settings.class)
-        Map<String, Object> additional) {
+    @JsonAnySetter @JsonAnyGetter Map<String, Object> additional) {
   public static final int MAX_EPOCHS = 10_000;
   public static final int LARGEST_BATCH = 65_536;
-
-  /** The released name of {@link #MAX_EPOCHS}. */
-  public static final int MOST_EPOCHS = MAX_EPOCHS;
 
   public static final double HIGHEST_LEARNING_RATE = 10;
 
@@ -77,14 +70,6 @@ public record Hyperparameters(
    */
   public void requireKnown() {
     HyperparameterValidation.requireKnown(additional);
-  }
-
-  /** The oldest version that knows all these values: 6 for 0.6.0. */
-  public int since() {
-    return HyperparameterCatalog.additional().stream()
-        .filter(known -> additional.containsKey(known.key()))
-        .mapToInt(known -> known.since(Objects.requireNonNull(additional.get(known.key()))))
-        .reduce(LayerSettings.sinceOfMarks(additional), Math::max);
   }
 
   /** The default hyperparameters of a model type, from which those for a dataset start. */

@@ -3,7 +3,6 @@ package io.trainyard.contract.run;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.script.ScriptSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param workers how many workers train the run together; null for one, and the free ones of other
  *     computers
  * @param choice why the master has chosen the model type; null if there is nothing to say
- * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
- * @param newerDataset true if workers of 0.2.0 would misread the dataset: it has derived inputs, or
- *     test items that the folds train on. Otherwise null
- * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
- *     that in {@code predict}
+ * @param predict the kind of label; null for classes, and if the dataset was not yet stored
  * @param submittedBy the name of a person; null for the host
- * @param predictsBoxes true if the label is boxes, otherwise null
  * @param script null unless the run is that of a user's script. Model type, dataset and
  *     hyperparameters then only stand in
  */
@@ -35,10 +29,7 @@ public record RunSpec(
     @Nullable Integer workers,
     @Nullable ModelChoice choice,
     @Nullable LabelKind predict,
-    @Nullable Boolean newerDataset,
-    @Nullable Boolean predictsTags,
     @Nullable String submittedBy,
-    @Nullable Boolean predictsBoxes,
     @Nullable ScriptSpec script) {
   public RunSpec {
     tags = List.copyOf(tags);
@@ -53,19 +44,7 @@ public record RunSpec(
       List<String> tags,
       @Nullable Integer workers) {
     return new RunSpec(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+        model, dataset, hyperparameters, name, tags, workers, null, null, null, null);
   }
 
   /** The settings of a run that leaves the number of workers open. */
@@ -110,94 +89,32 @@ public record RunSpec(
 
   /** Returns a copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
-    return withData(kind, newerDataset);
-  }
-
-  /** What {@link #withPredict} was given. */
-  public @Nullable LabelKind labelKind() {
-    return ReleasedForm.Label.of(this).stated();
+    LabelKind stated = kind == LabelKind.CLASSES ? null : kind;
+    return new RunSpec(
+        model, dataset, hyperparameters, name, tags, workers, choice, stated, submittedBy, script);
   }
 
   /** What the run predicts; classes if that is not recorded. */
   public LabelKind label() {
-    return ReleasedForm.Label.of(this).kind();
+    return predict == null ? LabelKind.CLASSES : predict;
   }
 
   /** Returns a copy that so many workers train together. */
   public RunSpec withWorkers(int count) {
     return new RunSpec(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        count,
-        choice,
-        predict,
-        newerDataset,
-        predictsTags,
-        submittedBy,
-        predictsBoxes,
-        script);
-  }
-
-  /** Returns a copy that records whether older workers would misread its dataset. */
-  public RunSpec withNewerDataset(@Nullable Boolean has) {
-    return withData(labelKind(), has);
+        model, dataset, hyperparameters, name, tags, count, choice, predict, submittedBy, script);
   }
 
   /** Returns a copy that belongs to this person; null stands for the host. */
   public RunSpec by(@Nullable String person) {
     return new RunSpec(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        choice,
-        predict,
-        newerDataset,
-        predictsTags,
-        person,
-        predictsBoxes,
-        script);
+        model, dataset, hyperparameters, name, tags, workers, choice, predict, person, script);
   }
 
   private RunSpec with(
       @Nullable String title, String ref, Hyperparameters settings, @Nullable ModelChoice why) {
     return new RunSpec(
-        model,
-        ref,
-        settings,
-        title,
-        tags,
-        workers,
-        why,
-        predict,
-        newerDataset,
-        predictsTags,
-        submittedBy,
-        predictsBoxes,
-        script);
-  }
-
-  private RunSpec withData(@Nullable LabelKind kind, @Nullable Boolean newer) {
-    ReleasedForm.Label label = ReleasedForm.Label.of(kind);
-    return new RunSpec(
-        model,
-        dataset,
-        hyperparameters,
-        name,
-        tags,
-        workers,
-        choice,
-        label.predict(),
-        newer,
-        label.tags(),
-        submittedBy,
-        label.boxes(),
-        script);
+        model, ref, settings, title, tags, workers, why, predict, submittedBy, script);
   }
 
   /** The settings of the run of a script. */
@@ -208,9 +125,6 @@ public record RunSpec(
         Hyperparameters.defaultsOf(ModelType.MLP),
         name,
         tags,
-        null,
-        null,
-        null,
         null,
         null,
         null,

@@ -1,20 +1,14 @@
 package io.trainyard.contract.run;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.internal.compat.AsSent;
-import io.trainyard.contract.internal.compat.ReleasedForm;
-import io.trainyard.contract.internal.compat.StandIns;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.Trial;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,14 +37,10 @@ import org.jspecify.annotations.Nullable;
  *     does not train, or ended without a result
  * @param workerLimit why that is only one although more were requested, else null
  * @param choice why the master has chosen the model type; null if the request named it
- * @param predict NUMBER if the label is a number, otherwise null
- * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
- *     that in {@code predict}
+ * @param predict the kind of label; null for classes, and if the dataset was not yet stored
  * @param submittedBy the name of a person; null for the host
- * @param predictsBoxes true if the label is boxes, otherwise null
- * @param script null unless the run is that of a user's script. Released clients need a model type,
- *     a dataset and hyperparameters, so it has MLP, the name of its file and the defaults. It has
- *     no result
+ * @param script null unless the run is that of a user's script. It has the model type MLP, the name
+ *     of its file and the defaults. It has no result
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunView(
@@ -86,14 +76,8 @@ public record RunView(
     @Nullable Integer workers,
     @Nullable CodedReason workerLimit,
     @Nullable ModelChoice choice,
-    @JsonAlias(ReleasedForm.LATER_LABEL)
-        @JsonInclude(
-            value = JsonInclude.Include.CUSTOM,
-            valueFilter = ReleasedForm.NotInPredict.class)
-        @Nullable LabelKind predict,
-    @Nullable Boolean predictsTags,
+    @Nullable LabelKind predict,
     @Nullable String submittedBy,
-    @Nullable Boolean predictsBoxes,
     @Nullable ScriptView script) {
   public RunView {
     // An empty name or note removes the old one.
@@ -104,32 +88,13 @@ public record RunView(
     attempts = List.copyOf(attempts);
   }
 
-  /** What it predicts. Use this in place of the three components that say it to older clients. */
   public LabelKind labelKind() {
-    return ReleasedForm.Label.of(this).kind();
+    return predict == null ? LabelKind.CLASSES : predict;
   }
 
-  @JsonAnyGetter
-  Map<String, Object> laterLabel() {
-    return ReleasedForm.laterLabel(predict);
-  }
-
-  /** The name of its state, also of one that only a newer master knows. */
-  public String stateName() {
-    return AsSent.word(this, "state", state);
-  }
-
-  /** The name of its model type, also of an unknown one; empty if it has none. */
+  /** The name of its model type, or "script". */
   public String modelName() {
-    return script != null ? "script" : AsSent.word(this, "model", model);
-  }
-
-  /**
-   * False for a script, and for a kind of run that only a newer master knows. Its model type and
-   * hyperparameters are stand-ins then, and it has no progress, checkpoint or result.
-   */
-  public boolean hasKnownKind() {
-    return script == null && !StandIns.hasUnknownKind(this);
+    return script != null ? "script" : model.name();
   }
 
   /** What the scores of this run measure. */

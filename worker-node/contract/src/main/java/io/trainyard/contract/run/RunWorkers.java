@@ -24,9 +24,6 @@ public record RunWorkers(
   /** Workers of older versions train a network with more parameters alone. */
   public static final long MAX_PARAMETERS = 3_000_000;
 
-  /** The released name of {@link #MAX_PARAMETERS}. */
-  public static final long MOST_PARAMETERS = MAX_PARAMETERS;
-
   public RunWorkers {
     speeds = List.copyOf(speeds);
     computers = computers == null ? List.of() : List.copyOf(computers);

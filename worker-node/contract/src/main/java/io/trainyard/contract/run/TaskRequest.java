@@ -40,9 +40,6 @@ public record TaskRequest(
   public static final String DEFAULT_DATASET = "mnist";
   public static final int MAX_WORKERS = 64;
 
-  /** The released name of {@link #MAX_WORKERS}. */
-  public static final int MOST_WORKERS = MAX_WORKERS;
-
   public static final TaskRequest DEFAULTS =
       new TaskRequest(null, null, null, null, null, null, null, null, null, Map.of());
 

@@ -27,7 +27,6 @@ public record SearchFinal(RunSpec defaultRun, @Nullable List<String> additions) 
         new Hyperparameters(best.epochs(), best.batchSize(), best.learningRate(), best.seed(), all);
     return RunSpec.of(defaultRun.model(), defaultRun.dataset(), settings, null, List.of())
         .derivedFrom(defaultRun)
-        .withPredict(defaultRun.labelKind())
-        .withNewerDataset(defaultRun.newerDataset());
+        .withPredict(defaultRun.predict());
   }
 }

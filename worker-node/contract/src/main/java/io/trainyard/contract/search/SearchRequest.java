@@ -50,15 +50,6 @@ public record SearchRequest(
   /** The lowest one, so that users' runs start first. */
   public static final int DEFAULT_PRIORITY = -100;
 
-  /** The released name of {@link #MAX_RUNS}. */
-  public static final int MOST_RUNS = MAX_RUNS;
-
-  /** The released name of {@link #MAX_MINUTES}. */
-  public static final int MOST_MINUTES = MAX_MINUTES;
-
-  /** The released name of {@link #MIN_DEFAULT_EPOCHS}. */
-  public static final int FEWEST_DEFAULT_EPOCHS = MIN_DEFAULT_EPOCHS;
-
   public SearchRequest {
     space = space == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(space));
   }

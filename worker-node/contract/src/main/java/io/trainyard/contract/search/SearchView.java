@@ -1,12 +1,8 @@
 package io.trainyard.contract.search;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.internal.compat.AsSent;
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Score;
@@ -41,13 +37,10 @@ import org.jspecify.annotations.Nullable;
  * @param bestError validation error of the best trial; null unless the label is a number
  * @param withinNoise numbers of the other trials that are not significantly worse than the best
  *     trial; empty in a list of searches
- * @param predict NUMBER if the label is a number, otherwise null
+ * @param predict the kind of label; null for classes, and if the dataset was not yet stored
  * @param finalRunIds the runs that it has submitted after its trials; they are no trials
  * @param conclusion null until it has finished, and if there is no default run to compare with
- * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
- *     that in {@code predict}
  * @param submittedBy the name of a person; null for the host
- * @param predictsBoxes true if the label is boxes, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -77,16 +70,10 @@ public record SearchView(
     @Nullable ModelChoice choice,
     @Nullable Double bestError,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> withinNoise,
-    @JsonAlias(ReleasedForm.LATER_LABEL)
-        @JsonInclude(
-            value = JsonInclude.Include.CUSTOM,
-            valueFilter = ReleasedForm.NotInPredict.class)
-        @Nullable LabelKind predict,
+    @Nullable LabelKind predict,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> finalRunIds,
     @Nullable SearchConclusion conclusion,
-    @Nullable Boolean predictsTags,
-    @Nullable String submittedBy,
-    @Nullable Boolean predictsBoxes) {
+    @Nullable String submittedBy) {
 
   public SearchView {
     withinNoise = withinNoise == null ? List.of() : List.copyOf(withinNoise);
@@ -121,19 +108,8 @@ public record SearchView(
     return best == null ? null : best.as(scoreMetric());
   }
 
-  /** What it predicts. Use this in place of the three components that say it to older clients. */
   public LabelKind labelKind() {
-    return new ReleasedForm.Label(predict, predictsTags, predictsBoxes).kind();
-  }
-
-  @JsonAnyGetter
-  Map<String, Object> laterLabel() {
-    return ReleasedForm.laterLabel(predict);
-  }
-
-  /** The name of its state, also of one that only a newer master knows. */
-  public String stateName() {
-    return AsSent.word(this, "state", state);
+    return predict == null ? LabelKind.CLASSES : predict;
   }
 
   /** What the search optimises. */

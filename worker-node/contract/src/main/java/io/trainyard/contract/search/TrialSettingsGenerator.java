@@ -97,8 +97,7 @@ public final class TrialSettingsGenerator {
             additional)
         .toSpec(common.model())
         .derivedFrom(common)
-        .withPredict(common.labelKind())
-        .withNewerDataset(common.newerDataset());
+        .withPredict(common.predict());
   }
 
   private static @Nullable String nameOf(@Nullable String search, int number) {

@@ -32,7 +32,6 @@ public sealed interface Heartbeat {
    * @param leaving true in the last heartbeat before an orderly shutdown, else omitted
    * @param computer on which the worker runs; null from workers that do not know its name
    * @param helpedRunId the run of another worker for which it works at present
-   * @param format the newest format of datasets that it reads; null from 0.3.0 and older
    */
   record OfWorker(
       Owner owner,
@@ -48,8 +47,7 @@ public sealed interface Heartbeat {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean leaving,
       Instant at,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Computer computer,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String helpedRunId,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer format)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String helpedRunId)
       implements Heartbeat {
     public OfWorker {
       partitions = List.copyOf(partitions);
@@ -73,8 +71,7 @@ public sealed interface Heartbeat {
           leaving,
           at,
           where,
-          helpedRunId,
-          format);
+          helpedRunId);
     }
   }
 

@@ -58,8 +58,6 @@ class SearchViewTest {
         null,
         List.of(),
         null,
-        null,
-        null,
         null);
   }
 }

@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.SeriesPreview;
-import io.trainyard.contract.forecast.SeriesReading;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
@@ -83,19 +82,6 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
             && manifest.itemShape().equals(List.of(PastFeatures.of(forecast).size()))
             && forecast.history().stream().allMatch(series -> Series.of(series).hasValue());
     return fits ? Optional.empty() : Optional.of("its examples do not fit its series");
-  }
-
-  @Override
-  public int format() {
-    SeriesReading reading = forecast.source().reading();
-    if (reading == null) {
-      return 3;
-    }
-    return reading.lastRows() == null
-            && reading.calendarEdition() == null
-            && reading.asked().keepFarTimes() == null
-        ? 4
-        : 5;
   }
 
   /** A forecast needs a whole history, so there is nothing to make of single items. */

@@ -82,10 +82,5 @@ public interface DataKind {
   /** Returns any fault of the items that a manifest from another cluster describes. */
   Optional<String> importFault(DatasetManifest manifest);
 
-  /** The oldest format that holds this preparation: 2 is that of 0.2.0, 3 of 0.3.0, 4 of 0.4.0. */
-  default int format() {
-    return 3;
-  }
-
   ItemPreparer preparer(ItemShape shape);
 }

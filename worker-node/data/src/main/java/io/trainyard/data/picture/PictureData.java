@@ -43,11 +43,6 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
   }
 
   @Override
-  public int format() {
-    return preparation.style() == null && preparation.table() == null ? 2 : 6;
-  }
-
-  @Override
   public Optional<Sketcher> sketcher(ItemShape shape) {
     return Optional.of(new PictureSketcher(shape, shape.dimensions().size() == 3));
   }

@@ -46,11 +46,6 @@ public record RecordingData(SeriesPreparation recordings) implements DataKind {
   }
 
   @Override
-  public int format() {
-    return recordings.source().sensors() == null ? 2 : 3;
-  }
-
-  @Override
   public ItemPreparer preparer(ItemShape shape) {
     return new RecordingItemPreparer(recordings);
   }

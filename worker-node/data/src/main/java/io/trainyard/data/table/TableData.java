@@ -2,7 +2,6 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
-import io.trainyard.contract.dataset.InputColumn.NumberInput;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TablePreparation;
@@ -70,14 +69,6 @@ public record TableData(TablePreparation table, List<Feature> features) implemen
                 && manifest.numberFormat() == NumberFormat.FLOAT
                 && table.texts().stream().allMatch(text -> text.meanBytes() >= 0));
     return fits ? Optional.empty() : Optional.of("its items do not fit its columns of texts");
-  }
-
-  @Override
-  public int format() {
-    boolean zeros =
-        table.inputs().stream()
-            .anyMatch(input -> input instanceof NumberInput number && number.zeros() != null);
-    return zeros ? 6 : table.derivesInputs() ? 3 : 2;
   }
 
   @Override

@@ -5,10 +5,8 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.telemetry.Heartbeat;
-import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.config.JoinedWorkers;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -26,7 +24,6 @@ public record FreeComputers(List<Integer> threads, double linkMegabits) {
         workers.stream().collect(groupingBy(ClusterThreads::sharers)).values().stream()
             .filter(sharers -> sharers.stream().allMatch(FreeComputers::isIdle))
             .map(sharers -> sharers.get(0))
-            .filter(FreeComputers::hasThisVersion)
             .sorted(
                 comparing(FreeComputers::hasJoined).thenComparing(w -> -ClusterThreads.limit(w)))
             .map(ClusterThreads::limit)
@@ -43,11 +40,6 @@ public record FreeComputers(List<Integer> threads, double linkMegabits) {
 
   private static boolean isIdle(Heartbeat.OfWorker worker) {
     return worker.runs().isEmpty() && worker.freeSlots() > 0 && worker.helpedRunId() == null;
-  }
-
-  /** Older workers take whole runs, but cannot help with one. */
-  private static boolean hasThisVersion(Heartbeat.OfWorker worker) {
-    return Objects.equals(worker.format(), ExportIndex.FORMAT);
   }
 
   private static boolean hasJoined(Heartbeat.OfWorker worker) {

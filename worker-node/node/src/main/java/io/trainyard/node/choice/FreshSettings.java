@@ -1,5 +1,6 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.contract.run.HyperparameterCatalog.ADAMW_FACTOR;
 import static io.trainyard.contract.run.HyperparameterCatalog.BATCH_SIZE;
 import static io.trainyard.contract.run.HyperparameterCatalog.ENCODER;
 import static io.trainyard.contract.run.HyperparameterCatalog.EPOCHS;
@@ -7,9 +8,11 @@ import static io.trainyard.contract.run.HyperparameterCatalog.FILTERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.FINE_TUNE;
 import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.LEARNING_RATE;
+import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR_AVERAGING;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 import static io.trainyard.contract.run.HyperparameterCatalog.PATIENCE;
 import static io.trainyard.contract.run.HyperparameterCatalog.RECIPE;
+import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
 import static io.trainyard.contract.run.HyperparameterCatalog.SEED;
 import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
@@ -17,13 +20,14 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.text.TimeText;
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the settings that a new run on a dataset would get in place of an existing one. */
@@ -37,8 +41,11 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
           .map(HyperparameterDefinition::key)
           .toList();
 
-  /** A run that lacks a setting of a later export format may be older than that setting. */
-  private static final int LAST_FORMAT_WITHOUT_RECORDS = 6;
+  /** Runs have recorded their given settings since these exist. An older run lacks them by age. */
+  private static final Set<String> AS_OLD_AS_RECORDS =
+      Stream.of(RESOLUTION, ADAMW_FACTOR, MIRROR_AVERAGING, TIME)
+          .map(HyperparameterDefinition::key)
+          .collect(Collectors.toUnmodifiableSet());
 
   /** Keeps the method, the seed and the given settings of a run, and chooses the others. */
   RunSpec complete(RunSpec run, List<String> given) {
@@ -99,8 +106,7 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
         .filter(
             key ->
                 run.hyperparameters().additional().containsKey(key)
-                    || HyperparameterCatalog.find(key).orElseThrow().since()
-                        <= LAST_FORMAT_WITHOUT_RECORDS);
+                    || !AS_OLD_AS_RECORDS.contains(key));
   }
 
   private static boolean isTimed(RunSpec run) {

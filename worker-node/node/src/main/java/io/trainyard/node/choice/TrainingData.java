@@ -199,23 +199,11 @@ public record TrainingData(
     return ModelKinds.ofDataset(manifest);
   }
 
-  /** Records what older workers cannot train. Other runs stay as released versions store them. */
+  /** Records the kind of label and the version of this dataset in the settings of a run. */
   public RunSpec noteIn(RunSpec spec) {
-    return noteIn(spec, false);
-  }
-
-  /** Does the same for the common settings of a search, whose trials may have other folds. */
-  public RunSpec noteIn(RunSpec spec, boolean variesFolds) {
-    Preparation preparation = manifest.preparation();
-    boolean derived =
-        view.version() != null
-            || (preparation != null && preparation.derivesInputs())
-            || (manifest.testDrawn() != null
-                && (variesFolds || spec.hyperparameters().folds() > 1));
     LabelKind label = LabelType.of(view).kind();
     // The name alone will mean a later version.
     return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())
-        .withPredict(label)
-        .withNewerDataset(derived ? true : null);
+        .withPredict(label);
   }
 }

@@ -7,7 +7,6 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.data.DataKinds;
 import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.Datasets;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +38,6 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private final MonotonicTimer timer;
   private final Map<String, CachedAnswer> answers = new ConcurrentHashMap<>();
   private final Map<String, List<String>> earlier = new ConcurrentHashMap<>();
-  private final Map<String, Integer> formats = new ConcurrentHashMap<>();
 
   private record CachedAnswer(Answer answer, long since) {}
 
@@ -74,11 +71,6 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   @Override
   public List<String> earlierVersions(String datasetId) {
     return earlier.getOrDefault(datasetId, List.of());
-  }
-
-  @Override
-  public int format(String datasetId) {
-    return formats.getOrDefault(datasetId, 0);
   }
 
   private static Answer pending(String sentence, ReasonCode code, String ref) {
@@ -117,7 +109,6 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private void lookUpNow(String ref) {
     try {
       DatasetView found = datasets.find(ref);
-      formats.computeIfAbsent(found.id(), this::readFormat);
       List<DatasetView> versions = found.version() == null ? List.of() : datasets.versions(ref);
       List<String> ids = versions.stream().map(DatasetView::id).toList();
       for (int at = 0; at < ids.size(); at++) {
@@ -133,19 +124,6 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).log("The dataset {} could not be looked up", ref);
       rememberMissing(ref, e);
-    }
-  }
-
-  /** A damaged manifest must fail its runs, which only a worker can do. */
-  private @Nullable Integer readFormat(String id) {
-    try {
-      return DataKinds.formatOf(datasets.manifest(id));
-    } catch (TrainyardException e) {
-      if (isAbsent(e)) {
-        throw e;
-      }
-      LOG.atWarn().log("The format of the dataset {} is unknown: {}", id, e.getMessage());
-      return null;
     }
   }
 

@@ -11,7 +11,6 @@ import io.trainyard.contract.journal.JournalEvent.SearchControlled;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchRemoved;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.search.SearchAction;
@@ -136,8 +135,7 @@ public final class SearchService implements Searches {
     ModelType model = request.leavesModelOpen() ? null : request.modelType();
     RunSpec complete =
         settings.complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null));
-    boolean variesFolds = request.space().containsKey(HyperparameterCatalog.FOLDS.key());
-    RunSpec single = dataset.map(known -> known.noteIn(complete, variesFolds)).orElse(complete);
+    RunSpec single = dataset.map(known -> known.noteIn(complete)).orElse(complete);
     String datasetId = dataset.map(known -> known.view().id()).orElse(null);
     SearchSpec spec = request.toSpec(single, datasetId);
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);

@@ -1,7 +1,6 @@
 package io.trainyard.node.recovery;
 
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
@@ -44,7 +43,7 @@ record RecoveredModel(
     return id;
   }
 
-  /** Describes the run as an import, because released workers know that event. */
+  /** Describes the run as an import, which is the event for a run that has already ended. */
   Imported event(Origin origin) {
     return new Imported(
         origin.runId(),
@@ -55,7 +54,6 @@ record RecoveredModel(
   private RunView view(String runId) {
     Instant at = blob.storedAt();
     LabelKind label = LabelKind.of(provenance.preparation());
-    ReleasedForm.Label released = ReleasedForm.Label.of(label);
     return new RunView(
         runId,
         /* name= */ null,
@@ -89,11 +87,9 @@ record RecoveredModel(
         /* workers= */ null,
         /* workerLimit= */ null,
         /* choice= */ null,
-        released.predict(),
-        released.tags(),
+        label == LabelKind.CLASSES ? null : label,
         /* submittedBy= */ null,
-        released.boxes(),
-        null);
+        /* script= */ null);
   }
 
   private RunResult result(LabelKind label) {

@@ -1,6 +1,5 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.internal.script.Secrets;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.run.AttemptView;
@@ -111,7 +110,7 @@ final class ImportRules {
     return RunSpec.of(view.model(), view.dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())
         .by(view.submittedBy())
-        .withPredict(ReleasedForm.Label.of(view).stated());
+        .withPredict(view.predict());
   }
 
   /** Returns the checkpoint to continue from, if the bundle contained it. */

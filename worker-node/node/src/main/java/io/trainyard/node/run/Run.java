@@ -145,16 +145,9 @@ public record Run(
     return stored == null ? null : hasModel() ? annotations.applyTo(stored) : stored.withEstimate();
   }
 
-  /** Returns the run without its threshold, whose estimate older versions refuse in an export. */
+  /** Returns the run without its threshold, which an export holds apart from the result. */
   public Run asTrained() {
     return with(annotations.with(JournalEvent.Annotated.ofThreshold(id(), Threshold.EVEN)));
-  }
-
-  /** Returns the oldest format whose workers and imports know its settings; 0 if all do. */
-  public int formatOfSettings() {
-    int format = Math.max(spec().hyperparameters().since(), spec().label().hasBoxes() ? 6 : 0);
-    // Workers state their format from 0.5.0 on, and refuse older settings that they do not know.
-    return format < 5 ? 0 : format;
   }
 
   public @Nullable RunError error() {

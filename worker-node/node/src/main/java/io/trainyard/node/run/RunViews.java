@@ -1,6 +1,5 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunError;
@@ -64,7 +63,6 @@ public final class RunViews {
             .filter(java.util.Objects::nonNull)
             .findFirst()
             .orElse(null);
-    ReleasedForm.Label label = ReleasedForm.Label.of(run.spec());
     return new RunView(
         run.id(),
         run.annotations().name(),
@@ -98,10 +96,8 @@ public final class RunViews {
         workers(progress, result),
         progress == null ? null : progress.workerLimit(),
         run.spec().choice(),
-        label.predict(),
-        label.tags(),
+        run.spec().predict(),
         run.spec().submittedBy(),
-        label.boxes(),
         script == null || detail == Detail.FULL ? script : script.brief());
   }
 

@@ -1,7 +1,6 @@
 package io.trainyard.node.search;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -63,7 +62,6 @@ public final class SearchViews {
     SearchSpec spec = search.spec();
     Optional<BestTrial> best = BestTrial.soFar(search, registry);
     Search.End end = search.end();
-    ReleasedForm.Label label = ReleasedForm.Label.of(spec.run());
     return new SearchView(
         search.id(),
         spec.run().name(),
@@ -93,12 +91,10 @@ public final class SearchViews {
         spec.run().choice(),
         best.map(BestTrial::score).map(Score::errorOf).orElse(null),
         best.map(trial -> withinNoise(trial.run(), trials, registry)).orElse(List.of()),
-        label.predict(),
+        spec.run().predict(),
         new FinalRuns(registry, search).runs().stream().map(Run::id).toList(),
         end == null ? null : end.event().conclusion(),
-        label.tags(),
-        spec.run().submittedBy(),
-        label.boxes());
+        spec.run().submittedBy());
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {

@@ -8,26 +8,18 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
-import io.trainyard.contract.run.SteerKey;
-import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
-import io.trainyard.data.DataKinds;
-import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.RunResolver;
 import io.trainyard.node.run.Run;
@@ -35,7 +27,6 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunViews;
 import io.trainyard.node.service.ExportRequest;
-import io.trainyard.node.service.NotFound;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -48,11 +39,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +108,7 @@ public record Exporter(
     }
     writer.finish(
         new ExportIndex(
-            omitted.isEmpty() ? formatFor(datasets.keySet(), runs.values()) : 9,
+            ExportIndex.FORMAT,
             cluster.version(),
             cluster.id(),
             at,
@@ -127,79 +116,6 @@ public record Exporter(
             ids,
             writer.entries(),
             List.copyOf(omitted)));
-  }
-
-  /** Returns the oldest format that holds these, so that older versions import what they can. */
-  private int formatFor(Collection<String> datasets, Collection<Run> runs) {
-    return IntStream.concat(
-            datasets.stream().map(source::manifest).mapToInt(Exporter::formatOf),
-            runs.stream().mapToInt(run -> Math.max(run.formatOfSettings(), formatOf(run))))
-        .max()
-        .orElseThrow();
-  }
-
-  private static int formatOf(DatasetManifest manifest) {
-    // Older versions would deal the added items of a group to other folds than the group's.
-    if (manifest.original() != null || (manifest.version() != null && manifest.groups() != null)) {
-      return 9;
-    }
-    return manifest.submittedBy() == null ? DataKinds.formatOf(manifest) : 6;
-  }
-
-  private int formatOf(Run run) {
-    if (run.steering().latest(SteerKey.STOP).isPresent()) {
-      return 9;
-    }
-    if (run.isScript()) {
-      return 8;
-    }
-    Estimate estimate = run.result() == null ? null : run.result().estimate();
-    ForecastSpan span = estimate == null ? null : estimate.span();
-    if (span != null && span.details() != null) {
-      return formatOfForecast(Objects.requireNonNull(run.datasetId()));
-    }
-    if (mayListRareCategories(run)) {
-      return 9;
-    }
-    if (hasNewestPreparation(run)) {
-      return 6;
-    }
-    // Older versions refuse the unknown fields in the model's assessment.
-    if (estimate != null && estimate.sums() != null) {
-      Sums sums = estimate.sums();
-      return sums.deviation() == null && sums.leftOut() == null && !sums.answer().equals(Sums.MEAN)
-          ? 5
-          : 6;
-    }
-    if (estimate != null && estimate.rare() != null) {
-      return 4;
-    }
-    return run.spec().newerDataset() == null && !run.spec().hyperparameters().trees() ? 2 : 3;
-  }
-
-  private boolean mayListRareCategories(Run run) {
-    return Optional.ofNullable(run.datasetId())
-        .flatMap(id -> NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> source.manifest(id)))
-        .map(
-            manifest ->
-                ModelKinds.of(manifest.preparation()).columns().stream()
-                    .anyMatch(InputColumn.CategoryInput.class::isInstance))
-        .orElse(true);
-  }
-
-  /** Checks the dataset even if it is not exported, because the model holds its preparation. */
-  private boolean hasNewestPreparation(Run run) {
-    return Optional.ofNullable(run.datasetId())
-        .flatMap(id -> NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> source.manifest(id)))
-        .filter(manifest -> DataKinds.formatOf(manifest) >= 6)
-        .isPresent();
-  }
-
-  /** The model holds the preparation of its dataset. If that is removed, it may have any field. */
-  private int formatOfForecast(String datasetId) {
-    return NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> source.manifest(datasetId))
-        .map(manifest -> Math.max(4, DataKinds.formatOf(manifest)))
-        .orElse(5);
   }
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {

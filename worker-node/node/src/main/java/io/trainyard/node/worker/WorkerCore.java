@@ -5,7 +5,6 @@ import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
-import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -235,7 +234,6 @@ public final class WorkerCore {
         (shuttingDown && slot.isEmpty()) ? true : null,
         dependencies.clock().instant(),
         /* computer= */ null,
-        dependencies.backend().helpedRun().orElse(null),
-        ExportIndex.FORMAT);
+        dependencies.backend().helpedRun().orElse(null));
   }
 }

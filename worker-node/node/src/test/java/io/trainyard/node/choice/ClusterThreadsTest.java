@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.telemetry.Heartbeat;
-import io.trainyard.contract.transfer.ExportIndex;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterThreadsTest {
   private static final Computer LAB = new Computer("lab", 16, 1, null, 12, null, null, null);
-  private static final Computer RELEASED = new Computer("old", 8, 1, null, null, null, null, null);
+  private static final Computer UNMEASURED =
+      new Computer("old", 8, 1, null, null, null, null, null);
 
   @Test
   void theWorkersOfAComputerShareItsThreads() {
@@ -23,8 +23,8 @@ class ClusterThreadsTest {
   }
 
   @Test
-  void aReleasedWorkerHasOneThread() {
-    assertThat(of(worker("a", LAB, 1), worker("b", RELEASED, 1), worker("c", RELEASED, 0)))
+  void aWorkerThatStatesNoLimitHasOneThread() {
+    assertThat(of(worker("a", LAB, 1), worker("b", UNMEASURED, 1), worker("c", UNMEASURED, 0)))
         .isEqualTo(new ClusterThreads(14, 13, 4));
   }
 
@@ -50,24 +50,11 @@ class ClusterThreadsTest {
         .isEqualTo(new FreeComputers(List.of(2, 12), 100));
   }
 
-  @Test
-  void anOlderComputerIsNoHelp() {
-    List<Heartbeat.OfWorker> workers =
-        List.of(worker("a", LAB, 1), worker("b", RELEASED, 1, ExportIndex.FORMAT - 1));
-
-    assertThat(FreeComputers.of(workers).threads()).containsExactly(12);
-  }
-
   private static ClusterThreads of(Heartbeat.OfWorker... workers) {
     return ClusterThreads.of(List.of(workers));
   }
 
   private static Heartbeat.OfWorker worker(String id, Computer computer, int freeSlots) {
-    return worker(id, computer, freeSlots, ExportIndex.FORMAT);
-  }
-
-  private static Heartbeat.OfWorker worker(
-      String id, Computer computer, int freeSlots, int format) {
     return new Heartbeat.OfWorker(
         new Owner(id, 1),
         0,
@@ -82,7 +69,6 @@ class ClusterThreadsTest {
         null,
         Instant.EPOCH,
         computer,
-        null,
-        format);
+        null);
   }
 }

@@ -10,7 +10,6 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.contract.internal.label.PictureBoxes;
-import io.trainyard.data.DataKinds;
 import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.service.UploadedFile;
 import java.awt.image.BufferedImage;
@@ -80,7 +79,6 @@ class BoxVersionsTest extends VersionsFixture {
     assertThat(second.manifest().test().items()).isEqualTo(4);
     assertThat(second.manifest().itemShape()).isEqualTo(first.manifest().itemShape());
     assertThat(notes).contains("New classes: gear.").anyMatch(note -> note.contains("faulty"));
-    assertThat(DataKinds.formatOf(second.manifest())).isEqualTo(8);
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.internal.label.PictureBoxes;
-import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
@@ -69,7 +68,6 @@ class StoredBoxesTest {
     ClassBox nut = new ClassBox(1, 1, BOX);
 
     assertThat(verify(chunk(nut, nut)).details().classItems()).containsExactly(0L, 2L);
-    assertThat(DataKinds.formatOf(MANIFEST)).isEqualTo(6);
   }
 
   @Test

@@ -53,13 +53,10 @@ class FixedWorkersTest {
         "'workers':2,'folds':3 | false",
         "'workers':1,'scaledRounds':true | false"
       })
-  void onlyMuonOnSeveralWorkersIsMarkedAndKeptFromOlderWorkers(String fields, boolean marked)
-      throws IOException {
-    // The default factor and mirroring would need the newer format by themselves.
-    Run run = submit(fields + ",'adamwFactor':1,'mirror':false");
+  void onlyMuonOnSeveralWorkersIsMarked(String fields, boolean marked) throws IOException {
+    Run run = submit(fields);
 
     assertThat(isMarked(run)).isEqualTo(marked);
-    assertThat(run.formatOfSettings()).isEqualTo(marked ? 7 : 6);
   }
 
   @Test

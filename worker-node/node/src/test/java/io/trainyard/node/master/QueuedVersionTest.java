@@ -70,9 +70,7 @@ class QueuedVersionTest {
   @Test
   void aSubmissionRecordsTheNumberOfALaterVersion() {
     assertThat(noted("trash", 1).dataset()).isEqualTo("trash");
-    assertThat(noted("trash", 1).newerDataset()).isNull();
     assertThat(noted("trash", 2).dataset()).isEqualTo("trash@2");
-    assertThat(noted("trash", 2).newerDataset()).isTrue();
     assertThat(noted("t".repeat(80), 2).dataset()).isEqualTo("id2");
   }
 

@@ -302,6 +302,5 @@ class SubmissionServiceTest {
     assertRefused(ModelType.MLP, "trees", "true", "trees does not work for a label of tags.");
     RunView run = RunViews.of(submit(ModelType.CNN, TaskRequest.DEFAULTS), null, null);
     assertThat(run.scoreMetric()).isEqualTo(ScoreMetric.F1);
-    assertThat(run.predict()).as("which released clients read").isNull();
   }
 }

@@ -55,7 +55,6 @@ public record TestHeartbeat(Owner owner, long foldedOffset, int freeSlots, boole
         leaving,
         Instant.EPOCH,
         null,
-        null,
         null);
   }
 }

@@ -96,8 +96,7 @@ class WorkerRegistryTest {
             null,
             Instant.EPOCH,
             null,
-            "3f2a",
-            null),
+            "3f2a"),
         Instant.EPOCH);
 
     assertThat(registry.helpedRuns()).containsEntry("worker-2", "3f2a");

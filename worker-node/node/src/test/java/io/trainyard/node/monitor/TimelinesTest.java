@@ -47,8 +47,7 @@ class TimelinesTest {
             null,
             START,
             computer,
-            run,
-            null),
+            run),
         START.plusSeconds(second));
   }
 

@@ -99,7 +99,7 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
   }
 
   RunView runWithTags() throws IOException {
-    return Json.read(Json.bytes(golden(Route.RUN).put("predictsTags", true)), RunView.class);
+    return Json.read(Json.bytes(golden(Route.RUN).put("predict", "TAGS")), RunView.class);
   }
 
   /** A detector, with one picture that has a box of each outcome. */
@@ -107,7 +107,7 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
     Estimate estimate =
         Estimate.ofAccuracy(0.8, 0, 40, 40)
             .withBoxes(new DetectionRates(0.5, 0.42, 200, 174, 12, 0.83, 0.91));
-    ObjectNode run = golden(Route.RUN).put("predictsBoxes", true);
+    ObjectNode run = golden(Route.RUN).put("predict", "BOXES");
     run.withObjectProperty("result").putPOJO("estimate", estimate).putArray("confusion");
     List<ObjectBox> boxes =
         Stream.of(ObjectBox.FOUND, ObjectBox.MISSED, ObjectBox.INVENTED)

@@ -143,7 +143,6 @@ final class ScaleCluster {
             null,
             NOON,
             null,
-            null,
             null),
         NOON);
     master.tick();

@@ -33,7 +33,7 @@ enum LayerFigure {
   private static final int MAX_DECADES = 12;
 
   static AxisRange usualUpdate(RunView run) {
-    return !run.hasKnownKind()
+    return run.script() != null
         ? USUAL_UPDATE
         : new AxisRange(
             USUAL_UPDATE.from(),

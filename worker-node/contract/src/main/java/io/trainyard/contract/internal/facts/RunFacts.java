@@ -1,7 +1,6 @@
 package io.trainyard.contract.internal.facts;
 
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
@@ -64,8 +63,7 @@ public record RunFacts(
   /** Returns the facts that the run has in a group, which may be none. */
   public List<Fact> of(Group group) {
     ScriptView script = run.script();
-    List<Fact> known = script == null ? understood(group) : ofScript(script, group);
-    return Stream.concat(known.stream(), SentFacts.of(run, group)).toList();
+    return script == null ? ofTraining(group) : ofScript(script, group);
   }
 
   private List<Fact> ofScript(ScriptView script, Group group) {
@@ -79,13 +77,13 @@ public record RunFacts(
         .toList();
   }
 
-  private List<Fact> understood(Group group) {
+  private List<Fact> ofTraining(Group group) {
     TrainingSentences training = new TrainingSentences(sentences, run);
     return switch (group) {
       case RUN -> ofRun();
       case DATA -> ofData();
       case MODEL -> ofModel(training);
-      case SETTINGS -> run.hasKnownKind() ? ofSettings() : List.of();
+      case SETTINGS -> ofSettings();
       case TRAINING ->
           present(
               fact("progress", training.progress()),
@@ -204,9 +202,7 @@ public record RunFacts(
 
   /** Words the relation to a parent: "clone of 3f2a9c01". */
   public static String parent(Lineage parent, Sentences sentences) {
-    return AsSent.unknown(parent, "kind")
-        .map(kind -> kind + " " + parent.runId())
-        .orElseGet(() -> sentences.get("fact.parent." + parent.kind(), parent.runId()));
+    return sentences.get("fact.parent." + parent.kind(), parent.runId());
   }
 
   /** Says why the master has chosen a model; in English if a reason is unknown to this version. */
@@ -238,12 +234,7 @@ public record RunFacts(
   }
 
   private String steering(Steering steering) {
-    return AsSent.unknown(steering, "key")
-        .map(key -> key + " " + settingValue(steering.value(), sentences))
-        .orElseGet(
-            () ->
-                new SteeringSentences(sentences, run)
-                    .of(steering, times.apply(steering.requestedAt())));
+    return new SteeringSentences(sentences, run).of(steering, times.apply(steering.requestedAt()));
   }
 
   private Fact setting(String label, Object value) {

@@ -1,6 +1,5 @@
 package io.trainyard.contract.internal.facts;
 
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.TimeText;
@@ -70,8 +69,7 @@ public record TrainingSentences(Sentences sentences, RunView run) {
     Double speed = progress.imagesPerSecond();
     return sentences.get(
             "fact.progress.at",
-            AsSent.unknown(progress, "phase")
-                .orElseGet(() -> sentences.get("fact.progress." + progress.phase())),
+            sentences.get("fact.progress." + progress.phase()),
             progress.epoch(),
             progress.epochs(),
             progress.iteration(),

@@ -38,11 +38,6 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   }
 
   @Override
-  public int format() {
-    return 6;
-  }
-
-  @Override
   public IntStream classesOf(double[] label) {
     return PictureBoxes.ofLabel(label).boxes().stream().mapToInt(ClassBox::classIndex);
   }

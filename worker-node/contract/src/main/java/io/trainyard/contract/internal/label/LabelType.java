@@ -44,7 +44,7 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
   }
 
   static LabelType of(ModelInputs model) {
-    return of(model.anyPreparation(), model.labels());
+    return of(model.preparation(), model.labels());
   }
 
   private static LabelType of(
@@ -97,11 +97,6 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
   /** What stands between the names in a cell of the data, if the label {@link LabelKind#isList}. */
   default String separator() {
     return "";
-  }
-
-  /** The oldest format in which exports can hold such labels, and workers can read them. */
-  default int format() {
-    return 2;
   }
 
   /** The classes that an item with these values counts for, each as often as it occurs. */

@@ -20,12 +20,6 @@ public record TagSet(List<String> names, TagLabel source) implements LabelType {
     return source.separator();
   }
 
-  /** Tags that were read from vectors have no separator. */
-  @Override
-  public int format() {
-    return separator().isEmpty() ? 4 : 3;
-  }
-
   @Override
   public IntStream classesOf(double[] label) {
     return IntStream.range(0, label.length).filter(tag -> label[tag] > 0);

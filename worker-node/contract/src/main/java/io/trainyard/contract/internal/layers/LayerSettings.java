@@ -2,7 +2,6 @@ package io.trainyard.contract.internal.layers;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.compat.NewerValue;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
@@ -46,7 +45,7 @@ public final class LayerSettings {
 
   public static boolean hasOwnLayers(Map<String, ?> values) {
     Object layers = values.get(LayerText.KEY);
-    return layers != null && !layers.equals(LayerText.AUTO) && !(layers instanceof NewerValue);
+    return layers != null && !layers.equals(LayerText.AUTO);
   }
 
   /** Returns whether the model type has this hyperparameter, and own layers do not replace it. */
@@ -110,11 +109,6 @@ public final class LayerSettings {
     return Boolean.TRUE.equals(values.get(HyperparameterCatalog.MIRROR.key()))
         && !Boolean.FALSE.equals(values.get(HyperparameterCatalog.MIRROR_AVERAGING.key()))
         && !values.containsKey(AVERAGED_ANSWERS);
-  }
-
-  /** Returns the oldest version that knows the marks among the values: 7 for 0.7.0. */
-  public static int sinceOfMarks(Map<String, ?> values) {
-    return MARKS.stream().anyMatch(values::containsKey) ? 7 : 1;
   }
 
   /** Returns the values without the marks, which are no settings of a user. */

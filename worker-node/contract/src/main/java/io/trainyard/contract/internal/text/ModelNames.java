@@ -2,7 +2,6 @@ package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -25,9 +24,6 @@ public record ModelNames(Sentences sentences) {
     if (run.script() != null) {
       return sentences.get("model.script", run.script().spec().title());
     }
-    if (!run.hasKnownKind()) {
-      return run.modelName().isEmpty() ? "-" : run.modelName();
-    }
     if (run.labelKind().hasBoxes()) {
       return detector(encoderOf(run.hyperparameters()));
     }
@@ -39,9 +35,7 @@ public record ModelNames(Sentences sentences) {
     if (Estimate.shareOf(model.estimate()) == ScoreMetric.MAP50) {
       return detector(encoderOf(settings));
     }
-    return AsSent.unknown(model, "model")
-        .orElseGet(
-            () -> of(model.model(), encoderOf(settings), settings.fineTunes(), settings.trees()));
+    return of(model.model(), encoderOf(settings), settings.fineTunes(), settings.trees());
   }
 
   public String of(SearchView search) {
@@ -51,8 +45,7 @@ public record ModelNames(Sentences sentences) {
     }
     return search.labelKind().hasBoxes()
         ? detector(search.encoder())
-        : AsSent.unknown(search, "model")
-            .orElseGet(() -> of(search.model(), search.encoder(), false, false));
+        : of(search.model(), search.encoder(), false, false);
   }
 
   /** Names a model that finds objects, whose model type says nothing about its network. */

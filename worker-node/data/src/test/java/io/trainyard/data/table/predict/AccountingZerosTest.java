@@ -11,7 +11,6 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.InventedExamples;
-import io.trainyard.data.table.TableData;
 import io.trainyard.data.table.TableFixture;
 import io.trainyard.data.table.cell.Dashes;
 import java.io.IOException;
@@ -150,7 +149,6 @@ class AccountingZerosTest {
     assertThat(predicted(table, ""))
         .isEqualTo(predicted(table, 0))
         .isEqualTo(predicted(table, null));
-    assertThat(new TableData(table, List.of()).format()).isEqualTo(6);
   }
 
   @Test

@@ -95,7 +95,6 @@ class VariedColumnsTest {
 
     assertThat(inputs(table, cell)).containsOnlyKeys("cabin (letters 1: c)", "cabin (number 1)");
     assertThat(inputs(table, cell).get("cabin (number 1)")).isCloseTo(85, within(0.01));
-    assertThat(preparation(table).derivesInputs()).isTrue();
   }
 
   @Test

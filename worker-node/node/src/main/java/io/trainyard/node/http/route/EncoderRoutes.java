@@ -24,7 +24,7 @@ public record EncoderRoutes(Encoders encoders, RequestFolders folders) {
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
-        .onExecutor(Route.ENCODERS, executor, request -> EncoderList.of(encoders.list()))
+        .onExecutor(Route.ENCODERS, executor, request -> new EncoderList(encoders.list()))
         .onExecutor(Route.ENCODER, executor, request -> encoders.find(encoder(request)))
         .onExecutor(
             Route.ENCODER_FETCH,

@@ -11,32 +11,22 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.Trial;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes runs as CSV: one line each, with the result and all hyperparameters. */
 final class RunsCsv {
 
-  /** Up to this version, the hyperparameters have the order of their catalogue. */
-  private static final int FIRST_LAYOUT = 4;
-
-  private static final int SUBMITTED_BY_SINCE = 6;
   private static final int MAX_NAMED_COLUMNS = 1_000;
-
-  private record Column(int since, String name, Function<RunView, @Nullable Object> value) {}
 
   private RunsCsv() {}
 
   static String of(List<RunView> runs) {
-    CsvColumns<RunView> columns =
-        columns(HyperparameterCatalog.all(), HyperparameterDefinition::since);
+    CsvColumns<RunView> columns = columns();
     List<ScriptView> scripts = runs.stream().map(RunView::script).filter(Objects::nonNull).toList();
     if (!scripts.isEmpty()) {
       addScripts(columns, scripts);
@@ -73,12 +63,7 @@ final class RunsCsv {
                     prefix + name, RunView::script, script -> values.apply(script).get(name)));
   }
 
-  /**
-   * The columns of each version follow those of the versions before it, which keep their places.
-   */
-  static CsvColumns<RunView> columns(
-      List<HyperparameterDefinition<?>> settings,
-      ToIntFunction<HyperparameterDefinition<?>> since) {
+  private static CsvColumns<RunView> columns() {
     CsvColumns<RunView> columns =
         new CsvColumns<RunView>()
             .add("runId", RunView::runId)
@@ -96,16 +81,10 @@ final class RunsCsv {
             .add("startedAt", RunView::startedAt)
             .add("endedAt", RunView::endedAt);
     addResult(columns);
-    Stream.concat(
-            settings.stream()
-                .map(
-                    setting ->
-                        new Column(
-                            since.applyAsInt(setting), setting.key(), run -> value(setting, run))),
-            Stream.of(new Column(SUBMITTED_BY_SINCE, "submittedBy", RunView::submittedBy)))
-        .sorted(Comparator.comparingInt(column -> Math.max(FIRST_LAYOUT, column.since())))
-        .forEachOrdered(column -> columns.add(column.name(), column.value()));
-    return columns;
+    for (HyperparameterDefinition<?> setting : HyperparameterCatalog.all()) {
+      columns.add(setting.key(), run -> value(setting, run));
+    }
+    return columns.add("submittedBy", RunView::submittedBy);
   }
 
   private static void addResult(CsvColumns<RunView> columns) {

@@ -17,11 +17,6 @@ public interface DatasetReadiness {
     return List.of();
   }
 
-  /** Returns the format that a worker must know for a dataset; 0 until that has been looked up. */
-  default int format(String datasetId) {
-    return 0;
-  }
-
   sealed interface Answer {
     record Ready(String datasetId, List<DatasetView> versions) implements Answer {
 

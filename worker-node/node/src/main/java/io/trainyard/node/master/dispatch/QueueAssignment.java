@@ -36,7 +36,6 @@ final class QueueAssignment {
    * @param lookedUp whether a run waits only for a look-up. It keeps a slot meanwhile, or it would
    *     lose its turn
    * @param ready the dataset of a run that may start now; empty if the run must wait
-   * @param canTrain whether the worker knows the format of the run and its dataset
    * @param pending the event for a run that is still on its way to the journal
    */
   static List<PlannedAttempt> plan(
@@ -44,7 +43,6 @@ final class QueueAssignment {
       List<Heartbeat.OfWorker> workers,
       Predicate<Run> lookedUp,
       Function<Run, Optional<String>> ready,
-      Predicate<PlannedAttempt> canTrain,
       Function<String, Optional<JournalEvent>> pending) {
     Map<String, Integer> free = freeSlots(registry, workers);
     if (free.values().stream().noneMatch(slots -> slots > 0)) {
@@ -78,10 +76,6 @@ final class QueueAssignment {
       if (dataset != null) {
         idle.stream()
             .filter(worker -> scripts.fits(worker, run))
-            .filter(
-                worker ->
-                    canTrain.test(
-                        new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset)))
             .min(workerPreference(run, busySlots(workers, free)))
             .ifPresentOrElse(
                 worker -> {

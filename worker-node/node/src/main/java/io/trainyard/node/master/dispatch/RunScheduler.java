@@ -68,7 +68,6 @@ final class RunScheduler {
             availableWorkers(),
             waitReasons::isBeingLookedUp,
             waitReasons::readyDataset,
-            attempt -> waitReasons.canRead(attempt.worker(), attempt.run(), attempt.datasetId()),
             decisions::pending)
         .forEach(attempt -> open(attempt, registry));
   }

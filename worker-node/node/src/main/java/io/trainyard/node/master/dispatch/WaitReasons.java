@@ -14,7 +14,6 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.StateExplanation;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -25,8 +24,6 @@ public record WaitReasons(
     WorkerRegistry workers,
     RetryBackoff retryBackoff,
     BooleanSupplier workerIsStarting) {
-  /** The format that is assumed for a worker of 0.3.0 or older, which states none. */
-  private static final int UNSTATED = 3;
 
   /**
    * Returns whether the master is asking a store about the run's dataset or weights, which takes a
@@ -56,9 +53,10 @@ public record WaitReasons(
       return Optional.of(ScriptPlaces.NO_DATASET);
     }
     if (run.datasetId() != null) {
-      // A look-up finds the earlier versions and the format.
+      // Only a look-up finds the earlier versions, with whose models the run is compared.
+      String ref = run.spec().dataset();
       boolean unknown =
-          (run.spec().newerDataset() != null || run.spec().labelKind() != null)
+          (ref.contains("@") || ref.equals(run.datasetId()))
               && datasets.lookUp(run.datasetId()) instanceof DatasetReadiness.Answer.Pending;
       return unknown ? Optional.empty() : Optional.of(run.datasetId());
     }
@@ -75,13 +73,6 @@ public record WaitReasons(
         : ImprovementFinder.earlierRun(registry, run, versions)
             .map(Run::result)
             .map(RunResult::estimate);
-  }
-
-  /** A worker of an older version would ignore a part of the dataset, and store a wrong model. */
-  boolean canRead(Heartbeat.OfWorker worker, Run run, String datasetId) {
-    return run.isScript()
-        || Math.max(run.formatOfSettings(), datasets.format(datasetId))
-            <= Objects.requireNonNullElse(worker.format(), UNSTATED);
   }
 
   /** Why a run that may start has to fail at once; empty if it can train. */
@@ -106,12 +97,10 @@ public record WaitReasons(
           CodedReason.of(ReasonCode.RETRY, seconds, run.attemptNumber()));
     }
     if (run.isScript()) {
-      return explainSlots(run, ScriptPlaces.NO_DATASET, registry);
+      return explainSlots(run, registry);
     }
-    String datasetId = run.datasetId();
-    if (datasetId == null) {
+    if (run.datasetId() == null) {
       DatasetReadiness.Answer answer = datasets.lookUp(run.spec().dataset());
-      datasetId = answer instanceof DatasetReadiness.Answer.Ready ready ? ready.datasetId() : "";
       if (answer instanceof DatasetReadiness.Answer.Pending pending) {
         return pending.reason();
       }
@@ -121,10 +110,10 @@ public record WaitReasons(
     }
     return weightsOf(run) instanceof WeightsReadiness.Answer.Pending pending
         ? pending.reason()
-        : explainSlots(run, datasetId, registry);
+        : explainSlots(run, registry);
   }
 
-  private StateExplanation explainSlots(Run run, String datasetId, RunRegistry registry) {
+  private StateExplanation explainSlots(Run run, RunRegistry registry) {
     List<Heartbeat.OfWorker> up = workers.up();
     long live = up.size();
     if (live == 0) {
@@ -133,9 +122,6 @@ public record WaitReasons(
     }
     if (run.isScript()) {
       return new ScriptPlaces(registry, up).explain(run);
-    }
-    if (up.stream().noneMatch(worker -> canRead(worker, run, datasetId))) {
-      return StateExplanation.of(ReasonCode.NO_UPGRADED_WORKER);
     }
     long busy = Math.min(registry.dispatched().size(), live);
     return StateExplanation.of(ReasonCode.NO_FREE_WORKER, busy, live, registry.countAhead(run));

@@ -179,7 +179,7 @@ public final class PredictionService implements Predictor {
   @Override
   public ModelInputs inputs(String model) {
     OpenModel open = open(model);
-    return ModelInputs.of(
+    return new ModelInputs(
         open.file().run().id(),
         open.provenance().labels(),
         open.provenance().itemShape(),

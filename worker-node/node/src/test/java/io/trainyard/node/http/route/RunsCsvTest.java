@@ -14,6 +14,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,28 +43,18 @@ class RunsCsvTest {
   }
 
   @Test
-  void theReleasedColumnsKeepTheirPlaces() {
-    assertThat(RunsCsv.of(List.of()))
-        .contains(
+  void theResultIsFollowedByAllHyperparametersAndThePerson() {
+    String settings =
+        HyperparameterCatalog.all().stream()
+            .map(HyperparameterDefinition::key)
+            .collect(Collectors.joining(","));
+
+    assertThat(RunsCsv.of(List.of()).strip())
+        .endsWith(
             "runId,name,state,model,dataset,datasetId,tags,notes,archived,searchId,trial,"
                 + "submittedAt,startedAt,endedAt,metric,validationScore,testScore,estimate,low,high,"
-                + "baseline,modelId,trainedEpochs,epochs,batchSize,learningRate,seed,encoder,recipe,"
-                + "trees,units,filters,dropout,optimizer,weightDecay,schedule,warmupEpochs,"
-                + "classWeights,folds,shift,rotation,zoom,mirror,brightness,patience,keep,"
-                + "fineTune,answer,gradient,layers,labelSmoothing,clipNorm,submittedBy");
-  }
-
-  @Test
-  void aNewHyperparameterMovesNoReleasedColumn() {
-    // One from the middle of the catalogue plays the new one.
-    HyperparameterDefinition<?> added = HyperparameterCatalog.DROPOUT;
-
-    String header =
-        RunsCsv.columns(
-                HyperparameterCatalog.all(), setting -> setting == added ? 99 : setting.since())
-            .header();
-
-    assertThat(header.strip())
-        .isEqualTo(RunsCsv.of(List.of()).strip().replace(",dropout", "") + ",dropout");
+                + "baseline,modelId,trainedEpochs,"
+                + settings
+                + ",submittedBy");
   }
 }

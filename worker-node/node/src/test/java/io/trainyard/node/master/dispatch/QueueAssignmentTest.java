@@ -90,20 +90,6 @@ class QueueAssignmentTest {
   }
 
   @Test
-  void newerDatasetWaitsForAWorkerThatReadsItAndLetsOthersStart() {
-    Owner older = scenario.worker("worker-1");
-    Owner upgraded = scenario.worker("worker-2");
-    scenario.submitted("a").submitted("b");
-    Function<Run, Optional<String>> ready =
-        run -> Optional.of(run.id().equals("a") ? "newer" : "d");
-
-    assertThat(plan(List.of(heartbeat(older, 1), heartbeat(upgraded, 1)), ready))
-        .containsExactly("a on worker-2", "b on worker-1");
-    assertThat(plan(List.of(heartbeat(older, 1), heartbeat(upgraded, 0)), ready))
-        .containsExactly("b on worker-1");
-  }
-
-  @Test
   void slotOfAPendingOpeningIsNotUsedTwice() {
     Owner one = scenario.worker("worker-1");
     Owner two = scenario.worker("worker-2");
@@ -145,14 +131,7 @@ class QueueAssignmentTest {
       Function<Run, Optional<String>> ready,
       Function<String, Optional<JournalEvent>> pending) {
     return QueueAssignment.plan(
-            scenario.registry(),
-            workers,
-            run -> run.id().equals("looked up"),
-            ready,
-            attempt ->
-                !attempt.datasetId().equals("newer")
-                    || attempt.worker().owner().workerId().equals("worker-2"),
-            pending)
+            scenario.registry(), workers, run -> run.id().equals("looked up"), ready, pending)
         .stream()
         .map(o -> o.run().id() + " on " + o.worker().owner().workerId())
         .toList();
@@ -180,7 +159,6 @@ class QueueAssignmentTest {
         false,
         null,
         Instant.EPOCH,
-        null,
         null,
         null);
   }

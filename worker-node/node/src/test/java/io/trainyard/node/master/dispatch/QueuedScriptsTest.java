@@ -102,7 +102,6 @@ class QueuedScriptsTest {
             workers,
             run -> false,
             run -> Optional.of(""),
-            attempt -> true,
             id -> Optional.empty())
         .stream()
         .map(attempt -> attempt.run().id() + " on " + attempt.worker().owner().workerId())

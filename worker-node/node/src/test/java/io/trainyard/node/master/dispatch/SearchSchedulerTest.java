@@ -295,7 +295,6 @@ class SearchSchedulerTest {
             null,
             busy.at(),
             null,
-            null,
             null),
         Instant.EPOCH);
   }
