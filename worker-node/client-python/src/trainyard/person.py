@@ -17,7 +17,7 @@ class Person:
 
 
 def caller(rest: Rest) -> Person:
-    """The host asks nothing, since a master up to 0.5.0 knows no people."""
+    """Only the token of a person needs a request."""
     if not rest.token().startswith(_TOKEN_PREFIX):
         return Person("host", "admin")
     found = rest.get(path("me"))

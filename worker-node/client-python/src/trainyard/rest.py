@@ -10,6 +10,7 @@ from urllib.parse import quote
 
 import httpx
 
+from . import version
 from .errors import AccessError, TrainyardError
 from .gateway import Gateway
 
@@ -50,6 +51,7 @@ class Rest:
     """`locate` gives the address and the token. Both can change between two requests.
 
     `check` is given the address before each new connection, and may refuse it.
+    `any_version` is for the relay of `trainyard run`, which takes the reports of all versions.
     """
 
     def __init__(
@@ -58,7 +60,10 @@ class Rest:
         patience: float,
         gateway: Gateway | None = None,
         check: Callable[[str], None] | None = None,
+        any_version: bool = False,
     ) -> None:
+        self._any_version = any_version
+        self._confirmed: str | None = None
         self._check = check
         self._gateway = gateway
         self._locate = locate
@@ -133,25 +138,39 @@ class Rest:
     def _send_once(self, method: str, route: str, request: Json) -> httpx.Response:
         address, token = self._locate()
         client = self._client = self._client or _open(address, self._gateway)
-        headers = {"Authorization": f"Bearer {token}", **request.get("headers", {})}
+        own = {"Authorization": f"Bearer {token}", version.HEADER: version.VERSION}
+        headers = own | request.get("headers", {})
 
         def trace(event: str, _details: object) -> None:
             if self._check and event == "connection.connect_tcp.started":
                 self._check(address)
 
-        request = request | {"headers": headers, "extensions": {"trace": trace}}
+        traced = {"extensions": {"trace": trace}}
+        request = request | {"headers": headers} | traced
         try:
+            if method not in ("GET", "HEAD") and self._confirmed != address:
+                # Releases up to 0.7.0 would carry out the request of any version.
+                self._probe(client, address, {"headers": own, "timeout": _POLL_TIMEOUT} | traced)
             answer = _request(client, method, address + route, **request)
         except httpx.TransportError as error:
             if self._gateway:
                 self._gateway.forget_address()
             sentence = f"The master at {address} does not answer: {error}."
             raise TrainyardError("MASTER_UNAVAILABLE", sentence) from error
+        self._check_version(address, answer)
         if not answer.is_success:
             refusal = _refusal(answer)
             refusal.status = answer.status_code
             raise refusal
         return answer
+
+    def _probe(self, client: httpx.Client, address: str, request: Json) -> None:
+        if not self._any_version:
+            self._check_version(address, client.head(address + "/health", **request))
+
+    def _check_version(self, address: str, answer: httpx.Response) -> None:
+        if not self._any_version and version.is_confirmed_by(answer):
+            self._confirmed = address
 
 
 def _request(

@@ -1,5 +1,6 @@
 """The run of the script in which this code runs."""
 
+import functools
 import hashlib
 import os
 import sys
@@ -53,7 +54,8 @@ def init(
             # The relay's `runId` only tells the senders of one run apart.
             run._id_field = "id"
             # The address has the secret, and is gone with this process.
-            run._begin(request, settings, lambda: Rest(lambda: (relay, "none"), 0), None)
+            to_relay = functools.partial(Rest, lambda: (relay, "none"), 0, any_version=True)
+            run._begin(request, settings, to_relay, None)
         else:
             cluster = hashlib.sha256(destination(address, token, 0)[1].encode()).hexdigest()[:16]
             folder = local.home().absolute() / "spool" / cluster

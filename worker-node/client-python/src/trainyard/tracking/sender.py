@@ -81,9 +81,6 @@ class Sender:
         try:
             return send(request)
         except TrainyardError as error:
-            if error.code == "NOT_FOUND":
-                sentence = "The cluster needs Trainyard 0.7.0 or later for scripts."
-                raise TrainyardError("UPGRADE_NEEDED", sentence) from error
             # The relay of `trainyard run` names no field.
             if error.field not in ("name", "tags") and error.code != "INVALID_REQUEST":
                 raise
@@ -127,7 +124,8 @@ class Sender:
             answer: Json = rest.send(method, target, **request).json()
         except TrainyardError as error:
             no_room = route == "file" and error.code == "INSUFFICIENT_STORAGE"
-            if isinstance(error, AccessError) or (is_passing(error) and not no_room):
+            can_be_mended = isinstance(error, AccessError) or error.code == "UPGRADE_NEEDED"
+            if can_be_mended or (is_passing(error) and not no_room):
                 raise
             self._messages.say(f"{what} is left out: {error.detail}")
             return None

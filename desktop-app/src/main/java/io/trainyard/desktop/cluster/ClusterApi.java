@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** The calls that ask the master about the cluster's computers and services. They block. */
 public record ClusterApi(ClusterConnection connection) {
-  /** Whether the master lacks what was asked for, or is too old to have the route. */
+  /** Whether the master lacks what was asked for. */
   public static boolean isNotFound(Exception failure) {
     return failure instanceof TrainyardException known
         && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND;

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.cluster;
 
+import io.trainyard.contract.error.Problem;
 import io.trainyard.localcluster.Topology;
 import java.time.Instant;
 
@@ -30,4 +31,7 @@ public sealed interface ConnectionState {
 
   /** The cluster rejects the access token. */
   record Refused(String cluster, String why) implements OfCluster {}
+
+  /** The cluster has another version than this window; the problem says what to update. */
+  record OtherVersion(String cluster, Problem problem) implements OfCluster {}
 }

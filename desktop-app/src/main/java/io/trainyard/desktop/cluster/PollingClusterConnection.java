@@ -311,6 +311,8 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
       // Somebody who was removed must not go on looking at a cluster that seems alive.
       ClusterSnapshot left = at.isPersonal() ? ClusterSnapshot.EMPTY : lastSnapshot;
       publish(new ConnectionState.Refused(at.name(), why), left);
+    } else if (e.code() == ErrorCode.UPGRADE_NEEDED) {
+      publish(new ConnectionState.OtherVersion(at.name(), e.problem()), ClusterSnapshot.EMPTY);
     } else if (lastSnapshot.cluster() == null) {
       publish(new ConnectionState.Connecting(at.name()), lastSnapshot);
     } else {
@@ -325,7 +327,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     }
   }
 
-  /** A cluster without trials has no searches to show, or is too old to know them. */
+  /** A cluster without trials has no searches to show. */
   private void pollSearches(TrainyardClient now) {
     if (knownRuns.haveTrials() && searchesAt.plus(SEARCHES_INTERVAL).isBefore(clock.instant())) {
       searchesAt = clock.instant();

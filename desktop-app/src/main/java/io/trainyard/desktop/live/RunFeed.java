@@ -3,7 +3,6 @@ package io.trainyard.desktop.live;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.StreamEvent;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.thread.DaemonThreads;
@@ -143,7 +142,7 @@ final class RunFeed implements LiveFeeds.Feed {
         ReachableBrokers.fromHere(client.cluster().view().kafka(), client.master());
     // People get no secret of the brokers.
     boolean useBrokers = !addresses.isEmpty() && client.people().me().submitter() == null;
-    Map<String, String> login = useBrokers ? login(client) : Map.of();
+    Map<String, String> login = useBrokers ? client.cluster().kafkaClient().properties() : Map.of();
     Optional<StoredTelemetry> stored = history.load(HISTORY_TIMEOUT);
     stored.ifPresent(this::deliver);
     incomplete = stored.isEmpty();
@@ -166,18 +165,6 @@ final class RunFeed implements LiveFeeds.Feed {
 
   private static StreamPosition later(StreamPosition first, StreamPosition second) {
     return second.offset() > first.offset() ? second : first;
-  }
-
-  /** Earlier versions of the master do not know this route, and their brokers need no login. */
-  private static Map<String, String> login(TrainyardClient client) {
-    try {
-      return client.cluster().kafkaClient().properties();
-    } catch (TrainyardException e) {
-      if (e.code() == ErrorCode.NOT_FOUND) {
-        return Map.of();
-      }
-      throw e;
-    }
   }
 
   private boolean readBrokers(RunDataReader open) {

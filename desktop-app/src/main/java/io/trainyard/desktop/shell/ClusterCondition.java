@@ -30,6 +30,8 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
       return of(texts, StatusTone.NEUTRAL, "stopping", texts.get("shell.stopping"));
     } else if (state instanceof ConnectionState.Refused) {
       return of(texts, StatusTone.DANGER, "refused", texts.get("shell.wrongToken"));
+    } else if (state instanceof ConnectionState.OtherVersion) {
+      return of(texts, StatusTone.DANGER, "refused", texts.get("shell.otherVersion"));
     } else if (state instanceof ConnectionState.Lost lost) {
       String age = texts.formats().ago(lost.since(), context.clock().instant());
       return of(texts, StatusTone.DANGER, "lost", texts.get("shell.lastAnswer", age));

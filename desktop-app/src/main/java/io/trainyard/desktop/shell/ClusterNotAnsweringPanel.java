@@ -10,6 +10,7 @@ import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -68,7 +69,7 @@ final class ClusterNotAnsweringPanel {
     here.setVisible(chosen != null);
     docker.setVisible(ComposeControl.NAME.equals(chosen));
     boolean refused = state instanceof ConnectionState.Refused;
-    waiting.setVisible(!refused);
+    waiting.setVisible(!refused && !(state instanceof ConnectionState.OtherVersion));
     boolean removed =
         refused && context.connection().address().filter(ClusterAddress::isPersonal).isPresent();
     leave.setVisible(removed && chosen == null);
@@ -78,6 +79,9 @@ final class ClusterNotAnsweringPanel {
     } else if (refused) {
       title.setText(texts.get("shell.unanswered.refused"));
       hint.setText(texts.get("shell.unanswered.refusedHint"));
+    } else if (state instanceof ConnectionState.OtherVersion other) {
+      title.setText(texts.get("shell.unanswered.otherVersion"));
+      hint.setText(FailureMessage.happened(texts, other.problem()));
     } else if (state instanceof ConnectionState.Stopping) {
       title.setText(texts.get("shell.unanswered.stopping"));
       hint.setText(texts.get("shell.unanswered.stoppingHint"));

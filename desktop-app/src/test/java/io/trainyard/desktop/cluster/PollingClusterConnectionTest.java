@@ -167,16 +167,22 @@ class PollingClusterConnectionTest {
   }
 
   @Test
-  void leavesRefusalsToAnOlderMaster() throws Exception {
+  void showsWhatToUpdateAndNoOldDataAfterAnUpgradeOfTheCluster() throws Exception {
     Person alice = SampleRights.of(Role.VIEWER).person();
-    master
-        .on(Route.ME.path(), alice)
-        .on(Route.MY_RIGHTS.path(), Problem.of(ErrorCode.NOT_FOUND, "No such route."));
+    AtomicReference<Object> me = new AtomicReference<>(alice);
+    master.onEach(Route.ME.path(), me::get).on(Route.MY_RIGHTS.path(), Rights.unlimited(alice));
     cluster.token = Person.TOKEN_PREFIX + "secret";
     serve("UP");
-
     assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
-    assertThat(connection.snapshot().get().rights()).isEqualTo(Rights.unlimited(alice));
+    Problem refusal = Problem.of(ErrorCode.UPGRADE_NEEDED, "Update this program.");
+
+    me.set(refusal);
+
+    assertThat(stateAfterPoll())
+        .isInstanceOfSatisfying(
+            ConnectionState.OtherVersion.class,
+            state -> assertThat(state.problem()).isEqualTo(refusal));
+    assertThat(connection.snapshot().get()).isEqualTo(ClusterSnapshot.EMPTY);
   }
 
   private void serve(String health) throws IOException {

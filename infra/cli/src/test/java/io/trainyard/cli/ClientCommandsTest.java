@@ -3,10 +3,7 @@ package io.trainyard.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.Problem;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Hyperparameters;
@@ -177,34 +174,6 @@ class ClientCommandsTest {
 
     assertThat(Path.of(target)).hasBinaryContent(bytes);
     assertThat(cluster.err()).contains("exists; choose another --output");
-  }
-
-  @Test
-  void anOlderMasterGivesItsModelOnlyAsStored(@TempDir Path folder) {
-    String id = "9372c470eeadd5ecd9c3c74c2b3cb633f8e2f2fad799250a0f70d652b6b825e4";
-    Problem unknown =
-        TrainyardException.ofField(ErrorCode.INVALID_REQUEST, "withoutItems", "No such parameter.")
-            .problem();
-    cluster.on("/api/v1/models", ModelList.of(List.of(model(id))));
-    cluster.on(
-        "/api/v1/models/" + id + "/content",
-        exchange -> {
-          boolean plain = exchange.getRequestURI().getQuery() == null;
-          byte[] body = plain ? "model".getBytes(UTF_8) : Json.bytes(unknown);
-          exchange
-              .getResponseHeaders()
-              .add("Content-Type", plain ? "application/zip" : Problem.MEDIA_TYPE);
-          exchange.sendResponseHeaders(plain ? 200 : 400, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    Path target = folder.resolve("m.zip");
-
-    assertThat(cluster.run("model", "download", "last", "-o", target.toString())).isNotZero();
-    assertThat(cluster.err()).contains("older version", "--stored");
-    assertThat(cluster.run("model", "download", "last", "-o", target.toString(), "--stored"))
-        .isZero();
-    assertThat(target).hasContent("model");
   }
 
   @Test

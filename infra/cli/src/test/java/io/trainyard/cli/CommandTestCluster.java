@@ -12,6 +12,7 @@ import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.Style;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
@@ -191,6 +192,7 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
       throws IOException {
     exchange.getRequestBody().readAllBytes();
     exchange.getResponseHeaders().set("Content-Type", type);
+    exchange.getResponseHeaders().set(Version.HEADER, Version.CURRENT.text());
     exchange.sendResponseHeaders(status, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();

@@ -40,6 +40,9 @@ class VersionTest {
   void otherFilesNameTheSameVersion() throws IOException {
     String version = version();
 
+    assertThat(io.trainyard.contract.api.Version.CURRENT.text()).isEqualTo(version);
+    assertThat(read("worker-node/client-python/src/trainyard/version.py"))
+        .contains("VERSION = \"" + version + "\"");
     assertThat(read("worker-node/client-python/pyproject.toml"))
         .contains("version = \"" + version + "\"");
     assertThat(read("infra/kubernetes/nodes/kustomization.yml")).contains("newTag: " + version);

@@ -91,7 +91,9 @@ public final class ClusterClient {
 
   /** The last hours of a service or worker, up to {@link LoadHistory#MAX_HOURS}. */
   public LoadHistory loadOfService(String name, int hours) {
-    return load(Call.of(Route.CLUSTER_LOAD).query("service", name), hours);
+    return calls.json(
+        Call.of(Route.CLUSTER_LOAD).query("service", name).query("hours", hours),
+        LoadHistory.class);
   }
 
   /** The last hour of a computer; without samples if its name is unknown. */
@@ -101,12 +103,9 @@ public final class ClusterClient {
 
   /** The last hours of a computer, up to {@link LoadHistory#MAX_HOURS}. */
   public LoadHistory loadOfComputer(String name, int hours) {
-    return load(Call.of(Route.CLUSTER_LOAD).query("computer", name), hours);
-  }
-
-  /** A master before 0.6.0 refuses the parameter. */
-  private LoadHistory load(Call call, int hours) {
-    return calls.json(hours == 1 ? call : call.query("hours", hours), LoadHistory.class);
+    return calls.json(
+        Call.of(Route.CLUSTER_LOAD).query("computer", name).query("hours", hours),
+        LoadHistory.class);
   }
 
   /** How the workers of a run have spent their time. */

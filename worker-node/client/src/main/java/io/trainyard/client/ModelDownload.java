@@ -32,17 +32,7 @@ record ModelDownload(Calls calls, Duration patience) {
             check(modelId, hash);
           }
         };
-    try {
-      new FileDownload(calls, call, check, progress).saveTo(target);
-    } catch (TrainyardException e) {
-      if (!"withoutItems".equals(e.problem().field())) {
-        throw e;
-      }
-      throw new TrainyardException(
-          e.code(),
-          "The master has an older version, whose model files contain an item of the dataset. Upgrade and restart it, or take such a file with `trainyard model download --stored`.",
-          e);
-    }
+    new FileDownload(calls, call, check, progress).saveTo(target);
   }
 
   /** Throws if the zip is damaged: only the stream checks entries, only ZipFile finds the end. */

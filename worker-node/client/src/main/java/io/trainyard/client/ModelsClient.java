@@ -89,10 +89,7 @@ public final class ModelsClient {
     return with("remarks", true);
   }
 
-  /**
-   * Returns a client whose CSV files of two classes end with the probability of each, unless the
-   * master is older than 0.5.0.
-   */
+  /** Returns a client whose CSV files of two classes end with the probability of each. */
   public ModelsClient withProbabilities() {
     return with(PROBABILITIES, true);
   }
@@ -277,18 +274,6 @@ public final class ModelsClient {
    * @return the properties of the model and the notes, without predictions
    */
   public PredictionList predictTable(
-      String model, Path table, Path target, TransferProgress progress) {
-    try {
-      return saveTable(model, table, target, progress);
-    } catch (TrainyardException e) {
-      if (!PROBABILITIES.equals(e.problem().field())) {
-        throw e;
-      }
-      return with(PROBABILITIES, null).saveTable(model, table, target, progress);
-    }
-  }
-
-  private PredictionList saveTable(
       String model, Path table, Path target, TransferProgress progress) {
     Call call = tablePredictions(model, table, progress).header("Accept", "text/csv");
     Headers headers =

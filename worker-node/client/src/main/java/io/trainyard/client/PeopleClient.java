@@ -3,14 +3,11 @@ package io.trainyard.client;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonList;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.PersonToken;
 import io.trainyard.contract.team.Rights;
-import io.trainyard.contract.team.Role;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -24,31 +21,14 @@ public final class PeopleClient {
     this.calls = calls;
   }
 
-  /** Returns whose token this client has. A master up to 0.5.0 knows only the host. */
+  /** Returns whose token this client has. */
   public Person me() {
-    try {
-      return calls.json(Call.of(Route.ME), Person.class);
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.NOT_FOUND) {
-        throw e;
-      }
-      return new Person(Person.HOST, Role.ADMIN, null, null, List.of());
-    }
+    return calls.json(Call.of(Route.ME), Person.class);
   }
 
-  /**
-   * Returns what the caller may do. A master up to 0.6.0 does not say, so nothing is denied until
-   * it refuses a request.
-   */
+  /** Returns what the caller may do. */
   public Rights rights() {
-    try {
-      return calls.json(Call.of(Route.MY_RIGHTS), Rights.class);
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.NOT_FOUND) {
-        throw e;
-      }
-      return Rights.unlimited(me());
-    }
+    return calls.json(Call.of(Route.MY_RIGHTS), Rights.class);
   }
 
   /** What the caller's things have as {@code submittedBy}. The host needs no request for that. */

@@ -3,6 +3,7 @@ package io.trainyard.client;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
@@ -72,6 +73,7 @@ public final class StubNode implements AutoCloseable {
       throws IOException {
     exchange.getRequestBody().readAllBytes();
     exchange.getResponseHeaders().set("Content-Type", type);
+    exchange.getResponseHeaders().set(Version.HEADER, Version.CURRENT.text());
     exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
     exchange.getResponseBody().write(body);
     exchange.close();

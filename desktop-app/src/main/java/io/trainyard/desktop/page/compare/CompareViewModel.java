@@ -187,7 +187,7 @@ public final class CompareViewModel implements AutoCloseable {
               .onSuccess(loaded -> networks.set(ids.equals(ids()) ? shown(loaded) : networks.get()))
               .onFailure(
                   failure -> {
-                    // An older master has no layers to compare.
+                    // A run that was removed meanwhile has no layers to compare.
                     if (ids.equals(ids()) && !ClusterApi.isNotFound(failure)) {
                       context
                           .notifications()

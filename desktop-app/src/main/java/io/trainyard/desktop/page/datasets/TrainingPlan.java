@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param weights the weights of the recommended encoder; null if there is none
  * @param training the expected time, without a download
- * @param knowsTime false for an older master, which would refuse a time budget
+ * @param knowsTime whether a time budget applies to this dataset
  */
 record TrainingPlan(
     Translations texts,

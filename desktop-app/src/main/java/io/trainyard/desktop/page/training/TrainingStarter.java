@@ -41,8 +41,8 @@ record TrainingStarter(PageContext context) {
   }
 
   /**
-   * Why the master would refuse the training. Empty if it would not, or if it cannot say, as an
-   * older master cannot: then the submission decides.
+   * Why the master would refuse the training. Empty if it would not, or if it cannot say; then the
+   * submission decides.
    */
   Optional<TrainyardException> refusal(ModelType model, TaskRequest request) {
     try {

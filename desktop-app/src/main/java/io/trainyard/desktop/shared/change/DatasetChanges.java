@@ -236,7 +236,9 @@ public final class DatasetChanges implements AutoCloseable {
     actions.forEach(Runnable::run);
   }
 
-  /** Returns the allowed changes. Masters up to 0.3.0 do not tell them, so they are guessed. */
+  /**
+   * Returns the allowed changes. Only the list of versions has them; elsewhere they are guessed.
+   */
   private AllowedChanges allowed(DatasetView dataset) {
     Optional<CodedReason> denial =
         context

@@ -29,11 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dataset null if it is not stored yet
  * @param models the best model type from scratch comes first
- * @param recommendation null from a master that has no encoders
- * @param expected null from an older master
- * @param applicable empty from an older master
- * @param dependent the keys of the settings whose defaults follow from others; empty from an older
- *     master, to which a form then states what it shows
+ * @param recommendation null if the dataset is not stored yet
+ * @param expected null if the dataset is not stored yet
+ * @param applicable empty until the master has answered
+ * @param dependent the keys of the settings whose defaults follow from others
  */
 public record ModelOptions(
     @Nullable DatasetView dataset,

@@ -128,7 +128,7 @@ public record RunStarter(PageContext context) {
     return Duration.ofSeconds(preview.map(NetworkPreview::expectedSeconds).orElse(0L));
   }
 
-  /** An older master lacks the route, and the submission reports what else the master refuses. */
+  /** Empty if the master refuses the settings, which the submission then reports. */
   private static Optional<NetworkPreview> preview(Supplier<NetworkPreview> call) {
     try {
       return Optional.of(call.get());

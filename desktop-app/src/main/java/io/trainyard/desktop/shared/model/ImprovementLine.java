@@ -127,7 +127,7 @@ public final class ImprovementLine extends VBox {
     return new HBox(6, outcome, LabelFactory.wrapped(evidence, "note-text"));
   }
 
-  /** The model may be gone, or the master too old to compare; other failures may pass. */
+  /** The model may be gone; other failures may pass. */
   private Optional<Node> failed(Exception failure, String runId, Optional<String> since) {
     LOG.atDebug().setCause(failure).log("Two models could not be compared");
     if (ClusterApi.isNotFound(failure)) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a model needs for a prediction, and how well it recognises each class.
  *
- * @param inputs null if the master is too old to tell; the model then takes pictures
+ * @param inputs null until they are loaded
  * @param classes empty during training
  */
 record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {

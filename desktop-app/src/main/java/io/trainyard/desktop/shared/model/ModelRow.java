@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param encoder the name of its pretrained encoder; null if it has none
  * @param modelId the id of the model file; null during training
  * @param score on the test split; null during training
- * @param estimate null during training, and from an older master
+ * @param estimate null during training
  * @param checkpointIteration iteration of the newest checkpoint; 0 for a finished model
  * @param epoch the current epoch; the last one of a finished model
  */

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
@@ -113,11 +111,6 @@ final class PredictionViewModel {
   }
 
   private void detailsFailed(Exception failure, Runnable onEnd) {
-    if (failure instanceof TrainyardException known && known.code() == ErrorCode.NOT_FOUND) {
-      // An older master does not have this route.
-      setDetails(ModelDetails.UNKNOWN, onEnd);
-      return;
-    }
     detailsFailure.set(Optional.of(new DetailsFailure(failure, () -> loadDetails(onEnd))));
     onEnd.run();
   }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
@@ -90,6 +91,7 @@ public final class TestMaster implements AutoCloseable {
     String type = body instanceof Problem ? Problem.MEDIA_TYPE : "application/json";
     byte[] bytes = body instanceof byte[] file ? file : Json.bytes(body);
     exchange.getResponseHeaders().set("Content-Type", type);
+    exchange.getResponseHeaders().set(Version.HEADER, Version.CURRENT.text());
     exchange.sendResponseHeaders(status, bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();

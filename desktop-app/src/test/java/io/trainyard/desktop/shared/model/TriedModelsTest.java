@@ -164,14 +164,4 @@ class TriedModelsTest {
     assertThat(tried.inputs().get().map(ModelDetails::items)).containsInstanceOf(TableItems.class);
     assertThat(asked()).containsExactly("ship", "digits");
   }
-
-  @Test
-  void aModelOfAMasterThatCannotTellTakesPictures() {
-    api.detailsProblem = new TrainyardException(ErrorCode.NOT_FOUND, "There is no such route.");
-    finished("digits");
-    tried.ask(new ModelQuestion.FileItem(() -> new byte[3], false, null));
-    held.doAll();
-
-    assertThat(api.requests).containsExactly("predict digits 3");
-  }
 }

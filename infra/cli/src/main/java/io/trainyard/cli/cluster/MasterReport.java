@@ -7,6 +7,7 @@ import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.text.EventText;
@@ -48,6 +49,9 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
     try {
       return Optional.of(request.get());
     } catch (TrainyardException e) {
+      if (e.code() == ErrorCode.UPGRADE_NEEDED) {
+        throw e;
+      }
       LOG.atDebug().setCause(e).log("a node does not answer");
       return Optional.empty();
     }

@@ -34,7 +34,7 @@ public record UnlistedDataNotice(Console console) {
     master(status).ifPresent(this::print);
   }
 
-  /** A master that cannot tell, such as one of an earlier version, does not fail the command. */
+  /** A master that does not answer does not fail the command. */
   void print(TrainyardClient master) {
     MasterReport.ifAnswered(() -> find(master))
         .flatMap(text -> text)

@@ -63,7 +63,7 @@ public final class CompareCommand extends ClusterCommand {
     try {
       return json ? NetworkComparison.NONE : NetworkComparison.of(context.client().runs(), ids);
     } catch (TrainyardException e) {
-      // An older master does not describe networks. The table then has the setting "layers".
+      // Without the networks, the table has the setting "layers".
       return NetworkComparison.NONE;
     }
   }

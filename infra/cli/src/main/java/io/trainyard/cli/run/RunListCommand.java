@@ -10,8 +10,6 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.compare.SharedItems;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunQuery;
@@ -82,7 +80,9 @@ public final class RunListCommand extends ListCommand {
     TrainyardClient client = context.client();
     RunList runs = mine ? RunLookup.listOwn(client, query()) : client.runs().list(query());
     List<SearchView> folded =
-        trials || json ? List.of() : wanted(searches(client), SearchView::submittedBy);
+        trials || json
+            ? List.of()
+            : wanted(client.searches().list().searches(), SearchView::submittedBy);
     boolean byTime = sort == Sort.NEWEST || sort == Sort.OLDEST;
     List<SearchView> listed = byTime && !isFiltered() ? folded : List.of();
     DatasetNames datasets =
@@ -113,18 +113,6 @@ public final class RunListCommand extends ListCommand {
       hints.add("The trials of searches are not listed; --trials shows them.");
     }
     return hints;
-  }
-
-  private static List<SearchView> searches(TrainyardClient client) {
-    try {
-      return client.searches().list().searches();
-    } catch (TrainyardException e) {
-      if (e.code() == ErrorCode.NOT_FOUND) {
-        // The cluster is older than this program and has no searches.
-        return List.of();
-      }
-      throw e;
-    }
   }
 
   private RunQuery query() {

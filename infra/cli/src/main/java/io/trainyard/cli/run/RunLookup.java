@@ -46,15 +46,7 @@ public final class RunLookup {
   }
 
   static RunList listOwn(TrainyardClient client, RunQuery query) {
-    try {
-      return client.runs().list(query.by(Person.ME));
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.INVALID_REQUEST) {
-        throw e;
-      }
-      // A master up to 0.5.0 knows no people, so all its runs are the caller's.
-      return client.runs().list(query);
-    }
+    return client.runs().list(query.by(Person.ME));
   }
 
   /** The ids of the runs that these references name, without duplicates. */

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
@@ -48,6 +49,7 @@ class ModelCommandsTest {
             + body.length);
     byte[] json = Golden.answer(Route.MODEL).orElseThrow();
     exchange.getResponseHeaders().set("Content-Type", "application/json");
+    exchange.getResponseHeaders().set(Version.HEADER, Version.CURRENT.text());
     exchange.sendResponseHeaders(200, json.length);
     exchange.getResponseBody().write(json);
     exchange.close();

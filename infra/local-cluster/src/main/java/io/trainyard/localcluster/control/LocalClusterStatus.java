@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param movedAside where this start moved the data of another configuration
  * @param failure one sentence, if the start failed
  * @param excerpt the last log lines of the service that failed
- * @param threads the most that compute at a time; null while it starts, and from older supervisors
+ * @param threads the most that compute at a time; null while it starts
  * @param start null from older supervisors
  */
 public record LocalClusterStatus(

@@ -21,7 +21,6 @@ import io.trainyard.localcluster.sharing.JoinException.Obstacle;
 import io.trainyard.localcluster.sharing.JoinToken;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.sharing.JoinedHome;
-import io.trainyard.localcluster.sharing.ProgramProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -37,7 +36,7 @@ public record Guest(TrainyardHome own) {
           ClusterMembers.FULL, Obstacle.FULL,
           ClusterMembers.EXPIRED, Obstacle.EXPIRED,
           ClusterMembers.REVOKED, Obstacle.REVOKED,
-          ProgramProtocol.OTHER_VERSION, Obstacle.OTHER_VERSION);
+          GatewayRefusal.OTHER_VERSION, Obstacle.OTHER_VERSION);
 
   /** How the other computer responded when this one left. */
   public enum Farewell {

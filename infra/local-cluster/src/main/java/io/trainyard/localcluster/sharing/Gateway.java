@@ -2,6 +2,7 @@ package io.trainyard.localcluster.sharing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -192,7 +193,7 @@ final class Gateway {
       case INVITE -> {
         var limits = request.limits() == null ? InvitationLimits.DEFAULT : request.limits();
         String secret = asHost(request).invite(request.invitee(), limits);
-        yield GatewayAnswer.invited(secret, members.invitations());
+        yield GatewayAnswer.invited(secret);
       }
       case LIST ->
           GatewayAnswer.listed(asHost(request).members().computers(), members.invitations());
@@ -209,7 +210,9 @@ final class Gateway {
       case JOIN -> GatewayAnswer.joined(join(request, socket));
       case PING -> {
         if (!has(request, config.servicePassword())) {
-          connections.pinged(computer(request), request.linkOrUnstated());
+          String computer = computer(request);
+          requireSameVersion(request);
+          connections.pinged(computer, request.linkOrUnstated());
         }
         yield GatewayAnswer.reachable(config.services());
       }
@@ -226,17 +229,21 @@ final class Gateway {
     if (!has(request, proofOfKey)) {
       throw new GatewayRefusal("Only the sharing computer can invite, list and remove others.");
     }
+    requireSameVersion(request);
     return admissions;
+  }
+
+  private static void requireSameVersion(GatewayRequest request) {
+    Version computer = Version.of(request.version());
+    if (!computer.equals(Version.CURRENT)) {
+      throw GatewayRefusal.ofVersions(computer, Version.CURRENT);
+    }
   }
 
   private Membership join(GatewayRequest request, Socket socket) throws IOException {
     // This is checked first, so that strangers learn nothing and a wrong token is named as such.
-    boolean hasRole = members.invitedPerson(request.secret()) != null;
-    ProgramProtocol.OWN.admit(request.protocolOrUnstated());
-    // Such old programs would also seek the Cassandra nodes of containers in their own network.
-    if ((hasRole || config.routes() != null) && request.knowsRoles() == null) {
-      throw ProgramProtocol.OWN.refusal(request.protocolOrUnstated(), "this computer");
-    }
+    var unused = members.invitedPerson(request.secret());
+    requireSameVersion(request);
     String name = request.name();
     if (name == null || !ComputerName.isValid(name)) {
       throw new GatewayRefusal(
@@ -252,7 +259,7 @@ final class Gateway {
 
   private Runnable connect(Socket socket, GatewayRequest request) throws IOException {
     String computer = computer(request);
-    ProgramProtocol.OWN.admit(request.protocolOrUnstated());
+    requireSameVersion(request);
     members.arrived(computer);
     Socket service = open(String.valueOf(request.name()));
     try {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret the secret of a new token
  * @param membership what a computer needs that has joined
  * @param services the current addresses of the services on the sharing computer
- * @param invitations null from releases up to 0.6.0
+ * @param checksVersion null only from releases up to 0.7.0, which admit other versions
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record GatewayAnswer(
@@ -21,27 +21,28 @@ record GatewayAnswer(
     @Nullable Membership membership,
     @Nullable Map<String, String> services,
     @Nullable List<JoinedComputer> computers,
-    @Nullable List<OpenInvitation> invitations) {
-  static final GatewayAnswer OK = new GatewayAnswer(null, null, null, null, null, null);
+    @Nullable List<OpenInvitation> invitations,
+    @Nullable Boolean checksVersion) {
+  static final GatewayAnswer OK = new GatewayAnswer(null, null, null, null, null, null, true);
 
   static GatewayAnswer refused(String problem) {
-    return new GatewayAnswer(problem, null, null, null, null, null);
+    return new GatewayAnswer(problem, null, null, null, null, null, true);
   }
 
-  static GatewayAnswer invited(String secret, List<OpenInvitation> invitations) {
-    return new GatewayAnswer(null, secret, null, null, null, invitations);
+  static GatewayAnswer invited(String secret) {
+    return new GatewayAnswer(null, secret, null, null, null, null, true);
   }
 
   static GatewayAnswer joined(Membership membership) {
-    return new GatewayAnswer(null, null, membership, null, null, null);
+    return new GatewayAnswer(null, null, membership, null, null, null, true);
   }
 
   static GatewayAnswer reachable(Map<String, String> services) {
-    return new GatewayAnswer(null, null, null, services, null, null);
+    return new GatewayAnswer(null, null, null, services, null, null, true);
   }
 
   static GatewayAnswer listed(List<JoinedComputer> computers, List<OpenInvitation> invitations) {
-    return new GatewayAnswer(null, null, null, null, computers, invitations);
+    return new GatewayAnswer(null, null, null, null, computers, invitations, true);
   }
 
   @Override

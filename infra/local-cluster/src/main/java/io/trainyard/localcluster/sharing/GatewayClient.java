@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.contract.team.Person;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GatewayClient {
   private static final int TIMEOUT_MILLIS = 5_000;
+
+  private static final Set<Action> CHANGES =
+      Set.of(Action.INVITE, Action.REVOKE, Action.REMOVE, Action.JOIN);
 
   private final String host;
   private final int port;
@@ -71,13 +76,7 @@ public final class GatewayClient {
    */
   public String invite(String proof, @Nullable Invitee invitee, InvitationLimits limits)
       throws IOException {
-    GatewayAnswer answer = send(GatewayRequest.invite(proof, invitee, limits));
-    if (answer.invitations() == null && !limits.equals(InvitationLimits.DEFAULT)) {
-      throw new GatewayRefusal(
-          "The running cluster is of an older version, which invites only one computer for 24"
-              + " hours; stop it, and start it with this version.");
-    }
-    return required(answer.secret());
+    return required(send(GatewayRequest.invite(proof, invitee, limits)).secret());
   }
 
   public List<OpenInvitation> invitations(String proof) throws IOException {
@@ -155,6 +154,13 @@ public final class GatewayClient {
   }
 
   private GatewayAnswer send(GatewayRequest message) throws IOException {
+    if (CHANGES.contains(message.action())) {
+      // An older gateway would carry out the request, so a harmless one goes first.
+      byte[] probe =
+          MessageLine.of(
+              new GatewayRequest(Action.PING, "", Version.CURRENT.text(), null, null, null, null));
+      requireVersionCheck(exchange(socket -> ask(socket, probe)));
+    }
     // The request is built before the gateway's time limit starts, because that loads many classes.
     byte[] request = MessageLine.of(message);
     return exchange(
@@ -188,9 +194,23 @@ public final class GatewayClient {
     }
   }
 
-  private static GatewayAnswer send(Socket socket, byte[] request) throws IOException {
+  private static GatewayAnswer ask(Socket socket, byte[] request) throws IOException {
     socket.getOutputStream().write(request);
-    GatewayAnswer answer = MessageLine.read(socket, GatewayAnswer.class);
+    return MessageLine.read(socket, GatewayAnswer.class);
+  }
+
+  private static void requireVersionCheck(GatewayAnswer answer) {
+    if (answer.checksVersion() == null) {
+      throw GatewayRefusal.ofVersions(Version.CURRENT, Version.UNSTATED);
+    }
+  }
+
+  private static GatewayAnswer send(Socket socket, byte[] request) throws IOException {
+    GatewayAnswer answer = ask(socket, request);
+    if (answer.services() != null) {
+      // The answer to a ping, which precedes all connections of a joined computer.
+      requireVersionCheck(answer);
+    }
     if (answer.problem() != null) {
       throw new GatewayRefusal(answer.problem());
     }

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.tls.PinnedCertificate;
@@ -29,7 +28,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -225,24 +223,6 @@ class GatewayPeopleTest extends RunningGateway {
     assertThat(echoes(ofBob) && echoes(ofNobody)).isTrue();
     assertThatThrownBy(() -> admissions.join(open, "again"))
         .hasMessageStartingWith(ClusterMembers.WRONG_TOKEN);
-  }
-
-  @Test
-  void aProgramThatKnowsNoRolesMustUpgradeForAPersonsInvitation() throws IOException {
-    Map<String, Object> ofVersion050 =
-        Map.of(
-            "action",
-            "JOIN",
-            "secret",
-            invite("alice", true),
-            "version",
-            "0.1.0-SNAPSHOT",
-            "name",
-            "laptop",
-            "protocol",
-            new ProgramProtocol("0.5.0", RecordCodec.PROTOCOL, 2));
-
-    assertThat(ask(ofVersion050).problem()).contains("Trainyard 0.5.0", "upgrade this computer");
   }
 
   @Test

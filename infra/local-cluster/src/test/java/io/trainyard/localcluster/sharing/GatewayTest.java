@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.trainyard.contract.codec.DataFormat;
-import io.trainyard.contract.codec.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,6 +13,8 @@ import java.net.Socket;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GatewayTest extends RunningGateway {
   @Test
@@ -66,32 +66,28 @@ class GatewayTest extends RunningGateway {
         .hasMessageContaining("does not answer");
   }
 
-  @Test
-  void sendsTheVersionThatReleasedGatewaysDemand() {
-    GatewayRequest request =
-        GatewayRequest.of(GatewayRequest.Action.JOIN, "secret", "laptop", null);
+  @ParameterizedTest
+  @CsvSource({
+    "0.1.0-SNAPSHOT, '0.7.0 or earlier, but', update this computer",
+    "0.7.9, '0.7.9, but', update this computer",
+    "99.0.0, '99.0.0, but', update the sharing computer to 99.0.0."
+  })
+  void aComputerOfAnotherVersionIsToldWhatToUpdate(String version, String named, String remedy)
+      throws IOException {
+    String invitation = cluster.invite(null, DEFAULT);
+    assertThat(refusal(GatewayRequest.Action.JOIN, invitation, version)).contains(named, remedy);
+    assertThat(cluster.computers()).isEmpty();
 
-    assertThat(Json.text(request)).contains("\"version\":\"0.1.0-SNAPSHOT\"");
+    String member = cluster.join(invitation, "laptop", null, null);
+
+    assertThat(refusal(GatewayRequest.Action.PING, member, version)).contains(named, remedy);
+    assertThat(refusal(GatewayRequest.Action.CONNECT, member, version)).contains(named, remedy);
+    assertThat(refusal(GatewayRequest.Action.LEAVE, member, version)).isNull();
   }
 
-  @Test
-  void admitsOnlyAComputerWithTheSameFormat() throws IOException {
-    int own = DataFormat.CURRENT;
-
-    assertThat(connectAs(new ProgramProtocol("0.8.1", own, own))).isNull();
-    assertThat(connectAs(new ProgramProtocol("0.7.0", 4, 2)))
-        .contains("Trainyard 0.7.0", "upgrade this computer");
-    assertThat(connectAs(new ProgramProtocol("2.0.0", own + 1, own + 1)))
-        .contains("Trainyard 2.0.0", "upgrade the sharing computer");
-  }
-
-  private @Nullable String connectAs(ProgramProtocol protocol) throws IOException {
-    String secret =
-        cluster.join(
-            cluster.invite(null, DEFAULT), "v" + protocol.version().replace('.', '-'), null, null);
-    return ask(new GatewayRequest(
-            GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null, null, null, null))
-        .problem();
+  private @Nullable String refusal(GatewayRequest.Action action, String secret, String version)
+      throws IOException {
+    return ask(new GatewayRequest(action, secret, version, "redis", null, null, null)).problem();
   }
 
   @Test

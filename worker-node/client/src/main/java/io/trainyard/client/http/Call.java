@@ -2,6 +2,7 @@ package io.trainyard.client.http;
 
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.team.Person;
 import java.net.URI;
@@ -112,6 +113,7 @@ public record Call(
     String base = node.toString().replaceAll("/+$", "");
     Request.Builder request = new Request.Builder().url(base + target).method(route.method(), body);
     headers.forEach(request::header);
+    request.header(Version.HEADER, Version.CURRENT.text());
     // The gateway of a shared cluster wants a person's token for the open routes, too.
     boolean needed = route.access() == Route.Access.TOKEN || token.startsWith(Person.TOKEN_PREFIX);
     if (needed && !token.isEmpty()) {

@@ -3,6 +3,7 @@ package io.trainyard.client.http;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import io.trainyard.client.ClientConfig;
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -32,6 +33,7 @@ public final class Calls {
   private final ClientConfig config;
   private final NodeCheck check;
   private final @Nullable String userAgent;
+  private final VersionCheck versions = new VersionCheck();
   private final AtomicInteger newest = new AtomicInteger();
 
   /** Sends requests only to nodes that pass the check. */
@@ -161,8 +163,12 @@ public final class Calls {
       }
       HttpAttempt attempt = connections.attemptFor(call);
       try {
+        if (versions.needsProbe(call, node)) {
+          probe(node);
+        }
         Response answer =
             attempt.send(request(call, node), call.timeout().orElse(config.callTimeout()));
+        versions.verify(node, answer);
         newest.set(index);
         return reader.read(answer);
       } catch (IOException e) {
@@ -183,6 +189,15 @@ public final class Calls {
       throw refused;
     }
     throw ConnectionFailures.unreachable(call, config, failure);
+  }
+
+  /** Learns the version of a node from a request that changes nothing. */
+  private void probe(URI node) throws IOException {
+    Call health = Call.of(Route.HEALTH);
+    try (Response answer =
+        connections.attemptFor(health).send(request(health, node).head(), config.callTimeout())) {
+      versions.verify(node, answer);
+    }
   }
 
   private Request.Builder request(Call call, URI node) {

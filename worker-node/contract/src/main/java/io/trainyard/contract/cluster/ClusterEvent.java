@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that has happened to a service or a computer, or that a person has done.
  *
- * @param code the name of a {@link Code}. A newer master may send others; then use the sentence
+ * @param code the name of a {@link Code}
  * @param subject the name of the service, node or computer, or of what the person acted on
  * @param until null while the alert lasts; equal to {@code since} for an event without a duration
  * @param sentence in English, with the time of the master's zone

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     of earlier versions
  * @param load null from those, too, and in the first seconds of a worker
  * @param work of this worker since its heartbeat before; null from earlier versions
- * @param scripts null if it has no GPU and allows no scripts, and from earlier versions
+ * @param scripts null if it has no GPU and allows no scripts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Computer(

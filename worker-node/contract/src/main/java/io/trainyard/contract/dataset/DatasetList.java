@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All datasets, newest first.
  *
- * @param storing datasets that are being stored now; empty if the master is too old to report them
+ * @param storing datasets that are being stored now
  * @param earlierVersions names such as {@code trash@1}, by the ids of versions that have later ones
  */
 public record DatasetList(

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     test items stay apart
  * @param tagLabel set if the label is tags, each of which counts as a class
  * @param version null for the first version
- * @param allowedChanges only in the list of a dataset's versions, and not from older masters
+ * @param allowedChanges only in the list of a dataset's versions
  * @param submittedBy the name of a person; null for the host
  * @param boxLabel null unless the label is boxes
  */

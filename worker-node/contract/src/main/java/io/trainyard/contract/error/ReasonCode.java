@@ -98,6 +98,10 @@ public enum ReasonCode {
   SERVICE_SLOW,
   /** The journal has a record of a newer version. */
   UPGRADE_NEEDED,
+  /** A client is older than its cluster (version of the client, version of the cluster). */
+  UPDATE_CLIENT,
+  /** A client is newer than its cluster (version of the client, version of the cluster). */
+  UPDATE_CLUSTER,
   /** Only one worker can train the run, because the dataset does not fit into its memory. */
   ONE_WORKER_STREAMED,
   /** Only one worker can train the run, because its network is too large (most parameters). */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What the master trains on a dataset if a request leaves the model type to it.
  *
  * @param hyperparameters the defaults of such a run; they name its encoder, if it has one
- * @param quick null unless the training takes minutes, and from older nodes
+ * @param quick null unless the training takes minutes
  */
 public record Recommendation(
     ModelType model,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param span only for a forecast, whose items are the values of its backtests, and whose baseline
  *     repeats the last season
  * @param tags only for tags. All figures are then of the micro F1, although the metric is named
- *     {@code accuracy} for released clients; the baseline always gives the most frequent tags
+ *     {@code accuracy}; the baseline always gives the most frequent tags
  * @param changed only if the model scores better on its changed dataset than can be promised. The
  *     items, the RMSE and R² are those of this score
  * @param rare only if one class is rare, and the answers are clearly better than chance
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param atThreshold only for a run or model with a stored threshold. The other fields are those
  *     without it, by which runs are ranked
  * @param boxes only for boxes. The value and its interval are then the mAP50, although the metric
- *     is named {@code accuracy} for released clients; the items are pictures
+ *     is named {@code accuracy}; the items are pictures
  * @param caveat why the estimate does not hold, or which test items it does not count
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

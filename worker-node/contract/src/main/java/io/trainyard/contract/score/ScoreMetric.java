@@ -13,10 +13,7 @@ public enum ScoreMetric {
 
   /** The mean absolute error of a predicted number, in the unit of the label. */
   ERROR(Comparator.naturalOrder(), false),
-  /**
-   * The micro F1 of tags. Released clients know no other share than the accuracy, so records store
-   * it in the fields for that; see {@link Score#as}.
-   */
+  /** The micro F1 of tags. Records store it in the fields for that; see {@link Score#as}. */
   F1(Comparator.reverseOrder(), true),
   /** The mean average precision of boxes at an IoU of 0.5. Records store it like {@link #F1}. */
   MAP50(Comparator.reverseOrder(), true);

@@ -45,15 +45,16 @@ public sealed interface Metric {
    * A point of the loss curve.
    *
    * @param totalIterations number of iterations of the whole run
-   * @param loss mean cross-entropy of the items since the previous point; from an older worker, of
-   *     the last batch
+   * @param loss mean cross-entropy of the items since the previous point; in the data of older
+   *     versions, of the last batch
    * @param imagesPerSecond trained items per second since the previous point
    * @param workers number of workers that train the run together; null if it is one
    * @param accuracy fraction of the items of recent batches that the network classified correctly
-   *     before it trained on them; null from an older worker
-   * @param load what the worker uses; null from an older worker
+   *     before it trained on them; null in the data of older versions
+   * @param load what the worker uses; null in the data of older versions
    * @param contributions what each of several workers contributes; null except about once a second
-   * @param learningRate the rate of the last step, after its schedule; null from an older worker
+   * @param learningRate the rate of the last step, after its schedule; null in the data of older
+   *     versions
    * @param network the statistics of the layers; null except at a few points of a run
    * @param findings what keeps the network from learning; null if the earlier findings still hold,
    *     and empty if there are none. A point with statistics may repeat them

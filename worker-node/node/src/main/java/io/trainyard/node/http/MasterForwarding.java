@@ -1,6 +1,7 @@
 package io.trainyard.node.http;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.vertx.core.Future;
@@ -136,6 +137,8 @@ final class MasterForwarding implements AutoCloseable {
       return Future.succeededFuture();
     }
     routing.response().setStatusCode(masterResponse.statusCode());
+    // The response gets the version of the master in place of that of this worker.
+    routing.response().headers().remove(Version.HEADER);
     copyHeaders(masterResponse.headers(), routing.response().headers());
     if (masterResponse.getHeader("Content-Length") == null) {
       routing.response().setChunked(true);

@@ -2,6 +2,7 @@ package io.trainyard.node.http;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.cluster.KafkaClientSettings;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -87,6 +88,7 @@ record NodeRouter(
     router.route().handler(node.connectionLimiter::requestStarted);
     router.route().handler(new HttpMetrics(registry)::startTiming);
     router.route().handler(NodeRouter::addCommonHeaders);
+    router.route().handler(NodeRouter::rejectOtherVersion);
     router.route().handler(NodeRouter::rejectMalformedUri);
     router
         .route()
@@ -230,7 +232,8 @@ record NodeRouter(
     context
         .response()
         .putHeader("X-Content-Type-Options", "nosniff")
-        .putHeader("Cache-Control", "no-store");
+        .putHeader("Cache-Control", "no-store")
+        .putHeader(Version.HEADER, Version.CURRENT.text());
     if (context.request().method().equals(HttpMethod.HEAD)) {
       context.addHeadersEndHandler(end -> addContentLength(context.response()));
     }
@@ -242,6 +245,15 @@ record NodeRouter(
     if (response.bytesWritten() > 0 && !response.headers().contains("Content-Length")) {
       response.putHeader("Content-Length", Long.toString(response.bytesWritten()));
     }
+  }
+
+  /** A request without a version, such as curl's, is served. */
+  private static void rejectOtherVersion(RoutingContext context) {
+    String stated = context.request().getHeader(Version.HEADER);
+    if (stated != null) {
+      Version.requireSame(Version.of(stated), Version.CURRENT);
+    }
+    context.next();
   }
 
   private static void rejectMalformedUri(RoutingContext context) {

@@ -246,7 +246,7 @@ class DetectorRecipesTest {
 
   @Test
   void onlyLargeItemsGetTilesAndManyClassesFewerOfThem() {
-    assertThat(boxes(448, 3).defaults(ModelType.MLP).since()).isEqualTo(6);
+    assertThat(resolution(boxes(448, 3).defaults(ModelType.MLP))).isZero();
     assertThat(boxes(1008, 3).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))
         .isEqualTo(1008);
     assertThat(boxes(1008, 300).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))

@@ -211,7 +211,6 @@ class CloneSettingsTest {
         .allSatisfy(run -> assertThat(settings(run).additional()).containsKey("averagedAnswers"));
     assertThat(List.of(off, unmirrored, cloneOf(off, "{'dataset':'flags'}")))
         .noneMatch(run -> settings(run).additional().containsKey("averagedAnswers"));
-    assertThat(settings(usual).since()).isEqualTo(7);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -89,9 +90,9 @@ class ScriptTransferTest {
   }
 
   @Test
-  void olderVersionsRefuseIt() throws IOException {
+  void anExportHasTheCurrentFormat() throws IOException {
     try (ExportReader export = ExportReader.open(export())) {
-      assertThat(export.index().format()).isEqualTo(8);
+      assertThat(export.index().format()).isEqualTo(ExportIndex.FORMAT);
     }
   }
 

@@ -129,7 +129,7 @@ final class ResultViewModel {
       if (!ClusterApi.isNotFound(e)) {
         throw e;
       }
-      // The model was deleted, or the master is too old to assess it.
+      // The model was deleted.
       return new Loaded(
           Assessment.of(Objects.requireNonNull(of.result()), classNames(of)), NO_THRESHOLD);
     }

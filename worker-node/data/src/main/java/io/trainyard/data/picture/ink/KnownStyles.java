@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /** The styles of datasets that store none. */
 public final class KnownStyles {
-  /** The built-in MNIST stores no style, so that it keeps this id and older workers can read it. */
+  /** The built-in MNIST stores no style, so that it keeps this id . */
   public static final String MNIST_ID =
       "f5b50ee7805e103b797bd37b37a29e6b24ccacab07b0d2ff945b7ec85551f573";
 

@@ -32,8 +32,7 @@ final class CsvPredictions implements PredictionReceiver {
   private List<String> answers = List.of();
 
   /**
-   * @param remarks whether to add the columns of {@link Remarks}. Released clients take the last
-   *     columns for the answer
+   * @param remarks whether to add the columns of {@link Remarks}
    * @param top for how many classes there are columns, if the model has this many
    * @param probabilities whether to end with the {@link ClassColumns}
    */

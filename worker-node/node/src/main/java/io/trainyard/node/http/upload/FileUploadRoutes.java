@@ -48,7 +48,6 @@ public record FileUploadRoutes(
         .onEventLoop(
             Route.UPLOAD_STAGE,
             routing -> {
-              // Earlier masters always ask and refuse unknown parameters, so this is a header.
               boolean ask = "ask".equals(routing.request().getHeader("Prefer"));
               receiveMultipart(
                   Route.UPLOAD_STAGE,
