@@ -15,7 +15,6 @@ import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.cluster.TestRecord;
-import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunTimeline;
@@ -124,11 +123,6 @@ public final class ClusterClient {
 
   public WorkerList workers() {
     return calls.json(Call.of(Route.WORKERS), WorkerList.class);
-  }
-
-  /** Reports to the master that a worker process has ended. */
-  public void workerExited(String workerId, WorkerExit exit) {
-    calls.done(Call.of(Route.WORKER_EXITED, workerId).json(exit).asRepeatable());
   }
 
   /** The node's health, even if it is DOWN. */

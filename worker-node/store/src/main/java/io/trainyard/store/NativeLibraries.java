@@ -1,14 +1,13 @@
 package io.trainyard.store;
 
 import com.github.luben.zstd.util.ZstdVersion;
+import io.trainyard.contract.internal.file.DiskSync;
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteJDBCLoader;
@@ -69,9 +68,7 @@ public final class NativeLibraries {
     try {
       Files.copy(packed, part, StandardCopyOption.REPLACE_EXISTING);
       // Otherwise a power cut leaves an empty library, with which no node can start.
-      try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
-        written.force(true);
-      }
+      DiskSync.file(part);
       PatientFiles.move(part, library, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       PatientFiles.delete(part);

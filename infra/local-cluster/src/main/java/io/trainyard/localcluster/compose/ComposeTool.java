@@ -2,9 +2,11 @@ package io.trainyard.localcluster.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -114,18 +116,11 @@ public final class ComposeTool {
     List<String> line = new ArrayList<>(program);
     line.add("version");
     try {
-      return new ProcessBuilder(line)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start()
-              .waitFor()
-          == 0;
+      Programs.output(new ProcessBuilder(line), Duration.ofMinutes(1));
+      return true;
     } catch (IOException e) {
-      // The program does not exist. The caller tries the next one.
+      // The program does not exist or fails. The caller tries the next one.
       return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LocalClusterException("The search for Docker Compose was interrupted.", e);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.control;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.DiskSync;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.BackupCommit;
@@ -70,7 +70,7 @@ public record DowntimeFile(
     }
     try {
       PrivateFile.writeJson(home.downtimeFile(), this);
-      FileTree.syncNames(home.folder());
+      DiskSync.folder(home.folder());
     } catch (IOException e) {
       if (restore != null || Thread.currentThread().isInterrupted()) {
         throw e;
@@ -87,7 +87,7 @@ public record DowntimeFile(
    */
   public static void forget(TrainyardHome home) throws IOException {
     if (PatientFiles.delete(home.downtimeFile())) {
-      FileTree.syncNames(home.folder());
+      DiskSync.folder(home.folder());
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.data;
 
+import io.trainyard.contract.internal.file.DiskSync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -40,27 +39,10 @@ public final class FileTree {
   public static void sync(Path root) throws IOException {
     for (Path path : list(root)) {
       if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-        syncNames(path);
+        DiskSync.folder(path);
       } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-        force(path, isPosix(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE);
+        DiskSync.file(path);
       }
-    }
-  }
-
-  /** Returns once the names in this folder are on the disk. Windows cannot open a folder. */
-  public static void syncNames(Path folder) throws IOException {
-    if (isPosix(folder)) {
-      force(folder, StandardOpenOption.READ);
-    }
-  }
-
-  private static boolean isPosix(Path path) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
-  }
-
-  private static void force(Path path, StandardOpenOption access) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, access)) {
-      channel.force(true);
     }
   }
 

@@ -3,7 +3,6 @@ package io.trainyard.localcluster.doctor;
 import io.trainyard.contract.internal.text.NumberFormats;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.process.ComputerMemory;
-import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -28,7 +27,7 @@ record MemoryCheck(long total, long available) {
 
   private static final String LARGEST_PROGRAMS = Shell.HERE.showLargestPrograms();
 
-  static MemoryCheck ofThisComputer() throws IOException {
+  static MemoryCheck ofThisComputer() {
     ComputerMemory memory = ComputerMemory.now();
     return new MemoryCheck(memory.total(), memory.available());
   }

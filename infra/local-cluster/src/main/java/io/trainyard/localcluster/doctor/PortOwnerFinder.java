@@ -1,15 +1,12 @@
 package io.trainyard.localcluster.doctor;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import io.trainyard.contract.port.PortOwners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,10 +16,6 @@ import java.util.stream.Stream;
  * of other users, and with lsof on macOS.
  */
 record PortOwnerFinder(Path proc) {
-  private static final String LISTENS = "0A";
-  private static final int ADDRESS = 1;
-  private static final int STATE = 3;
-  private static final int INODE = 9;
 
   /** Returns the program that uses the port, such as {@code python3, pid 4711}. */
   static Optional<String> of(int port) {
@@ -48,7 +41,7 @@ record PortOwnerFinder(Path proc) {
   }
 
   Optional<String> find(int port) throws IOException {
-    Set<String> sockets = listening(port);
+    Set<String> sockets = new PortOwners(proc).listeningSockets(port);
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
       for (Path process : processes) {
         if (holds(process, sockets)) {
@@ -58,22 +51,6 @@ record PortOwnerFinder(Path proc) {
       }
     }
     return Optional.empty();
-  }
-
-  /** The link targets of file descriptors for sockets that listen on the port. */
-  private Set<String> listening(int port) throws IOException {
-    String ending = String.format(Locale.ROOT, ":%04X", port);
-    Set<String> sockets = new HashSet<>();
-    for (String table : List.of("net/tcp", "net/tcp6")) {
-      if (Files.exists(proc.resolve(table))) {
-        Files.readAllLines(proc.resolve(table), US_ASCII).stream()
-            .map(line -> line.strip().split("\\s+", -1))
-            .filter(row -> row.length > INODE && row[STATE].equals(LISTENS))
-            .filter(row -> row[ADDRESS].endsWith(ending))
-            .forEach(row -> sockets.add("socket:[" + row[INODE] + "]"));
-      }
-    }
-    return sockets;
   }
 
   private static boolean holds(Path process, Set<String> sockets) {

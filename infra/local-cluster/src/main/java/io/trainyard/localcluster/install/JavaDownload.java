@@ -7,21 +7,16 @@ import io.trainyard.contract.download.DiskErrors;
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.download.DownloadException;
 import io.trainyard.contract.download.Downloader;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 
 /**
@@ -112,7 +107,7 @@ public record JavaDownload(
         folder.resolve(NAME + ".tar.gz"),
         size,
         size,
-        part -> sha256(part).equalsIgnoreCase(checksum));
+        part -> Digests.sha256OfFile(part).equalsIgnoreCase(checksum));
   }
 
   private JsonNode releases(Downloader downloader) throws IOException, InterruptedException {
@@ -170,15 +165,5 @@ public record JavaDownload(
 
   private static DownloadException refused(String why) {
     return new DownloadException(DownloadException.Kind.FINAL, why);
-  }
-
-  private static String sha256(Path file) throws IOException {
-    try (InputStream bytes = Files.newInputStream(file)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      new DigestInputStream(bytes, digest).transferTo(OutputStream.nullOutputStream());
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 }

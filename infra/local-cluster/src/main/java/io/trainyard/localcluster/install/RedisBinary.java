@@ -1,20 +1,20 @@
 package io.trainyard.localcluster.install;
 
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -116,29 +116,19 @@ public final class RedisBinary {
   }
 
   private static Optional<Found> tryOut(Path program) {
-    Matcher version = VERSION.matcher(versionOutput(program).orElse(""));
+    Matcher version = VERSION.matcher(versionOutput(program));
     return version.find()
         ? Optional.of(new Found(program, Version.parse(version.group(1))))
         : Optional.empty();
   }
 
   /** The output of {@code --version}. Empty if the program does not run. */
-  private static Optional<String> versionOutput(Path binary) {
+  private static String versionOutput(Path program) {
     try {
-      Process process =
-          new ProcessBuilder(binary.toString(), "--version").redirectErrorStream(true).start();
-      // One line fits into the pipe's buffer, so it can be read after the program has exited.
-      if (process.waitFor(10, TimeUnit.SECONDS)) {
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return process.exitValue() == 0 ? Optional.of(text) : Optional.empty();
-      }
-      process.destroyForcibly();
-      return Optional.empty();
+      return Programs.output(
+          new ProcessBuilder(program.toString(), "--version"), Duration.ofSeconds(10));
     } catch (IOException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LocalClusterException("The search for Redis was interrupted.", e);
+      return "";
     }
   }
 }

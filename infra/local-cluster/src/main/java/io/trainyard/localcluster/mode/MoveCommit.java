@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.mode;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.DiskSync;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
@@ -47,7 +48,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
 
   private List<Step> afterRecord(TrainyardHome home) {
     LocalClusterFolder copy = LocalClusterFolder.ofMove(home);
-    Step syncNames = () -> FileTree.syncNames(home.folder());
+    Step syncNames = () -> DiskSync.folder(home.folder());
     return List.of(
         syncNames,
         () -> {
@@ -75,7 +76,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
       run(pending.get().afterRecord(home));
     }
     if (PatientFiles.delete(file(home))) {
-      FileTree.syncNames(home.folder());
+      DiskSync.folder(home.folder());
     }
     PatientFiles.deleteTree(LocalClusterFolder.ofMove(home).root());
     PatientFiles.deleteTree(trash(home));

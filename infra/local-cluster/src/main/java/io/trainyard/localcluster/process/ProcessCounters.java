@@ -1,9 +1,8 @@
 package io.trainyard.localcluster.process;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.trainyard.contract.internal.file.ProcFiles;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,21 +14,10 @@ public record ProcessCounters(@Nullable Long processorNanos, @Nullable Long byte
   public static final ProcessCounters AT_START = new ProcessCounters(0L, 0L);
 
   public static ProcessCounters of(long pid) {
+    OptionalLong bytes = ProcFiles.bytes(ProcFiles.ofProcess(pid, "io"), "rchar", "wchar");
     return new ProcessCounters(
         ProcessHandle.of(pid).flatMap(ProcessorTime::of).map(Duration::toNanos).orElse(null),
-        bytesOf(pid));
-  }
-
-  private static @Nullable Long bytesOf(long pid) {
-    try {
-      return Files.readAllLines(Path.of("/proc", Long.toString(pid), "io")).stream()
-          .filter(line -> line.matches("[rw]char: .*"))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-          .sum();
-    } catch (IOException e) {
-      // Not Linux, or the process has ended.
-      return null;
-    }
+        bytes.isPresent() ? bytes.getAsLong() : null);
   }
 
   /** Returns the fraction of all cores that was used since an earlier reading. */

@@ -1,11 +1,7 @@
 package io.trainyard.localcluster.process;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import io.trainyard.contract.internal.file.ProcFiles;
 import io.trainyard.localcluster.windows.Kernel32;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /** Measures the memory that a process uses. Thread-safe. */
@@ -17,14 +13,6 @@ public final class ProcessMemory {
     if (Kernel32.isAvailable()) {
       return Kernel32.workingSetBytes(pid);
     }
-    Path status = Path.of("/proc", Long.toString(pid), "status");
-    try {
-      return Files.readAllLines(status, US_ASCII).stream()
-          .filter(line -> line.startsWith("VmRSS:"))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
-          .findFirst();
-    } catch (IOException e) {
-      return OptionalLong.empty();
-    }
+    return ProcFiles.bytes(ProcFiles.ofProcess(pid, "status"), "VmRSS");
   }
 }

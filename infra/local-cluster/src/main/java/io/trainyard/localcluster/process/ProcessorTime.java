@@ -1,11 +1,8 @@
 package io.trainyard.localcluster.process;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.localcluster.install.SystemRequirements;
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,11 +29,9 @@ final class ProcessorTime {
   }
 
   static Optional<Duration> fromPs(long pid) {
-    ProcessBuilder ps =
-        new ProcessBuilder("/bin/ps", "-o", "time=", "-p", Long.toString(pid))
-            .redirectError(Redirect.DISCARD);
-    try (InputStream output = ps.start().getInputStream()) {
-      return parse(new String(output.readAllBytes(), US_ASCII));
+    ProcessBuilder ps = new ProcessBuilder("/bin/ps", "-o", "time=", "-p", Long.toString(pid));
+    try {
+      return parse(Programs.output(ps, Duration.ofSeconds(10)));
     } catch (IOException e) {
       LOG.atDebug().setCause(e).log("ps does not tell the processor time");
       return Optional.empty();

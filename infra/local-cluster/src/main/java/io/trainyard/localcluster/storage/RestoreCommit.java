@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.storage;
 
+import io.trainyard.contract.internal.file.DiskSync;
 import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.certificate.LocalSecrets;
-import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
@@ -108,8 +108,8 @@ public record RestoreCommit(String former) implements Commit {
         PatientFiles.move(target, new LocalClusterFolder(target).aside(Clock.systemUTC()));
       }
       PatientFiles.move(entry, target, StandardCopyOption.ATOMIC_MOVE);
-      FileTree.syncNames(folder);
-      FileTree.syncNames(home.folder());
+      DiskSync.folder(folder);
+      DiskSync.folder(home.folder());
     }
   }
 }

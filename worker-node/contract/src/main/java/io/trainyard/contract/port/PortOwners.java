@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public final class PortOwners {
   private final Path processes;
   private final @Nullable Path secret;
 
-  /** For tests: reads another folder than {@code /proc}. */
+  /** Reads this folder as {@code /proc}. */
   public PortOwners(Path processes) {
     this(processes, null);
   }
@@ -68,6 +69,14 @@ public final class PortOwners {
     // Linux lists the listeners first, and takes milliseconds to find all connections.
     Optional<List<TcpSocket>> sockets = sockets(address.getPort(), TcpSocket::isListener);
     return sockets.isPresent() && !areTrusted(TcpSocket.listenersOn(address, sockets.get()));
+  }
+
+  /** The sockets that listen on a port, as the links in {@code /proc/PID/fd} name them. */
+  public Set<String> listeningSockets(int port) throws IOException {
+    return sockets(port, TcpSocket::isListener).orElse(List.of()).stream()
+        .filter(socket -> socket.state() == TcpSocket.LISTENING)
+        .map(socket -> "socket:[" + socket.inode() + "]")
+        .collect(Collectors.toSet());
   }
 
   /**

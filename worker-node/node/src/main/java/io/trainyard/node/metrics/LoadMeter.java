@@ -2,11 +2,12 @@ package io.trainyard.node.metrics;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.internal.file.ProcFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -18,7 +19,6 @@ import org.slf4j.LoggerFactory;
 public final class LoadMeter {
   private static final Logger LOG = LoggerFactory.getLogger(LoadMeter.class);
   private static final long INTERVAL_SECONDS = 4;
-  private static final Path MEMORY_INFO = Path.of("/proc/meminfo");
 
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -76,22 +76,14 @@ public final class LoadMeter {
   }
 
   /** Java counts the file cache as used, except on Windows. */
-  private @Nullable Long usedMemory() throws IOException {
-    if (Files.isReadable(MEMORY_INFO)) {
-      List<String> lines = Files.readAllLines(MEMORY_INFO);
-      return bytesOf(lines, "MemTotal:") - bytesOf(lines, "MemAvailable:");
+  private @Nullable Long usedMemory() {
+    OptionalLong available = ProcFiles.bytes(ProcFiles.MEMORY, "MemAvailable");
+    if (available.isPresent()) {
+      return ProcFiles.bytes(ProcFiles.MEMORY, "MemTotal").orElseThrow() - available.getAsLong();
     }
     return system.getName().startsWith("Windows")
         ? system.getTotalMemorySize() - system.getFreeMemorySize()
         : null;
-  }
-
-  private static long bytesOf(List<String> lines, String name) {
-    return 1024
-        * lines.stream()
-            .filter(line -> line.startsWith(name))
-            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-            .sum();
   }
 
   /** Returns a fraction from 0 to 1 with three digits, which keeps heartbeats short. */

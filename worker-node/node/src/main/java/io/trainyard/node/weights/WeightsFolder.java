@@ -1,7 +1,7 @@
 package io.trainyard.node.weights;
 
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.store.blob.Checksums;
+import io.trainyard.contract.internal.file.Digests;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -29,7 +29,7 @@ record WeightsFolder(Path path) {
   /** Returns whether a file has exactly the pinned bytes. */
   static boolean matches(WeightsFile file, Path candidate) throws IOException {
     return Files.size(candidate) == file.bytes()
-        && Checksums.sha256OfFile(candidate).equals(file.sha256());
+        && Digests.sha256OfFile(candidate).equals(file.sha256());
   }
 
   Optional<Path> find(WeightsFile file) throws IOException {

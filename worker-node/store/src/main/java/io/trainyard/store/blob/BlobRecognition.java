@@ -1,6 +1,7 @@
 package io.trainyard.store.blob;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -37,7 +38,7 @@ public final class BlobRecognition {
                 false,
                 at,
                 Map.of());
-    if (Checksums.sha256OfFile(file).equals(id)) {
+    if (Digests.sha256OfFile(file).equals(id)) {
       return Optional.of(record.apply(uncompressedKind(id, file), size));
     }
     if (size == 0 || size > BlobCompression.MAX_RAW_BYTES) {

@@ -1,14 +1,8 @@
 package io.trainyard.store.blob;
 
 import io.trainyard.contract.internal.file.Digests;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
@@ -26,14 +20,6 @@ public final class Checksums {
 
   public static String sha256OfText(String text) {
     return sha256(StandardCharsets.UTF_8.encode(text));
-  }
-
-  public static String sha256OfFile(Path file) throws IOException {
-    MessageDigest digest = Digests.sha256();
-    try (InputStream in = Files.newInputStream(file)) {
-      in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-    }
-    return HexFormat.of().formatHex(digest.digest());
   }
 
   public static int crc32c(ByteBuffer bytes) {

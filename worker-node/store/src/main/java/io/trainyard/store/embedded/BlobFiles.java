@@ -1,5 +1,6 @@
 package io.trainyard.store.embedded;
 
+import io.trainyard.contract.internal.file.DiskSync;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
@@ -10,7 +11,6 @@ import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -92,7 +92,7 @@ record BlobFiles(Path folder, Database database, Retry retry) implements BlobByt
     file.close();
     Path directory = directory(id.substring(0, 2));
     Path published = retry.make(() -> rename(unfinished, fileOf(id)));
-    sync(directory);
+    DiskSync.folder(directory);
     return published;
   }
 
@@ -119,19 +119,10 @@ record BlobFiles(Path folder, Database database, Retry retry) implements BlobByt
     Path directory = folder.resolve(name);
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
-      sync(folder);
-      sync(Objects.requireNonNull(folder.getParent()));
+      DiskSync.folder(folder);
+      DiskSync.folder(Objects.requireNonNull(folder.getParent()));
     }
     return directory;
-  }
-
-  /** Makes the names in a folder survive a power cut. Windows opens no folder, and needs none. */
-  static void sync(Path directory) throws IOException {
-    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      try (FileChannel channel = FileChannel.open(directory)) {
-        channel.force(true);
-      }
-    }
   }
 
   /** Also deletes what killed processes have left unfinished. */

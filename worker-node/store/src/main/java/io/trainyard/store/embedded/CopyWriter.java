@@ -1,5 +1,6 @@
 package io.trainyard.store.embedded;
 
+import io.trainyard.contract.internal.file.DiskSync;
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ record CopyWriter(StoreFolder folder) {
         DatabaseFile.verify(sql);
       }
       Path copy = PatientFiles.move(draft, folder.nextCopy(), StandardCopyOption.ATOMIC_MOVE);
-      BlobFiles.sync(folder.copiesFolder());
+      DiskSync.folder(folder.copiesFolder());
       return copy;
     } finally {
       PatientFiles.deleteTree(unfinished);

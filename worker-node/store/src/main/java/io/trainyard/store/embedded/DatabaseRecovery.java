@@ -2,13 +2,12 @@ package io.trainyard.store.embedded;
 
 import io.trainyard.contract.cluster.DatabaseReport;
 import io.trainyard.contract.cluster.DatabaseReport.State;
+import io.trainyard.contract.internal.file.DiskSync;
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -165,21 +164,19 @@ public final class DatabaseRecovery {
     Path draft =
         Files.copy(
             copy, folder.root().resolve("unfinished.db"), StandardCopyOption.REPLACE_EXISTING);
-    try (FileChannel file = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-      file.force(true);
-    }
+    DiskSync.file(draft);
     Path aside =
         folder.root().resolve("replaced-" + format("yyyyMMdd-HHmmss-SSS", clock.instant()));
     for (String ending : List.of("", "-wal", "-shm", "-journal")) {
       Path file = Path.of(database.path() + ending);
       if (Files.exists(file)) {
         PatientFiles.move(file, Files.createDirectories(aside).resolve(file.getFileName()));
-        BlobFiles.sync(aside);
+        DiskSync.folder(aside);
       }
     }
-    BlobFiles.sync(folder.root());
+    DiskSync.folder(folder.root());
     PatientFiles.move(draft, database.path(), StandardCopyOption.ATOMIC_MOVE);
-    BlobFiles.sync(folder.root());
+    DiskSync.folder(folder.root());
     return Files.exists(aside) ? ". The old files stay in " + aside : "";
   }
 

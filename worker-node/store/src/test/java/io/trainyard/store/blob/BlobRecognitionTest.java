@@ -2,6 +2,7 @@ package io.trainyard.store.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.internal.file.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class BlobRecognitionTest {
       zip.putNextEntry(new ZipEntry(entry));
     }
 
-    assertThat(BlobRecognition.of(Checksums.sha256OfFile(file), file))
+    assertThat(BlobRecognition.of(Digests.sha256OfFile(file), file))
         .map(BlobRecord::kind)
         .contains(kind);
   }

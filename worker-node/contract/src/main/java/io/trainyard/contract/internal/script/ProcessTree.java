@@ -1,9 +1,6 @@
 package io.trainyard.contract.internal.script;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.trainyard.contract.internal.file.ProcFiles;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -90,13 +87,7 @@ final class ProcessTree {
     return refresh();
   }
 
-  /** Returns what Linux tells of a process; nothing elsewhere, or if it is gone or not ours. */
-  static String proc(ProcessHandle process, String file) {
-    try {
-      return Files.readString(
-          Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      return "";
-    }
+  private static String proc(ProcessHandle process, String file) {
+    return ProcFiles.text(ProcFiles.ofProcess(process.pid(), file));
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.script;
 
+import io.trainyard.contract.internal.file.ProcFiles;
 import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
 /** Measures what the processes of a script use together. For one thread. */
 final class TreeLoad {
   private static final String SYSTEM = System.getProperty("os.name");
-  private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+)");
   private static final Pattern PS = Pattern.compile("(\\d+)[.,]\\d +(\\d+)");
 
   /** The name, the id, the session twice, and the memory in the user's format. */
@@ -33,7 +33,8 @@ final class TreeLoad {
         SYSTEM.startsWith("Windows")
             ? kilobytes(ask("tasklist", "/FO", "CSV", "/NH"), ids)
             : processes.stream()
-                .mapToLong(process -> sum(RESIDENT, ProcessTree.proc(process, "status"), 1))
+                .map(process -> ProcFiles.ofProcess(process.pid(), "status"))
+                .mapToLong(status -> ProcFiles.bytes(status, "VmRSS").orElse(0) / 1024)
                 .sum());
   }
 

@@ -4,10 +4,10 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
-import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +72,6 @@ public final class UploadDigest {
   }
 
   private static String sha256(@Nullable Path file) throws IOException {
-    return file == null ? "none" : Checksums.sha256OfFile(file);
+    return file == null ? "none" : Digests.sha256OfFile(file);
   }
 }

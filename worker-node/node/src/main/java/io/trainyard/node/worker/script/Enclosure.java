@@ -1,5 +1,6 @@
 package io.trainyard.node.worker.script;
 
+import io.trainyard.contract.internal.file.ProcFiles;
 import io.trainyard.contract.internal.queue.Bubblewrap.Access;
 import io.trainyard.contract.internal.queue.Bubblewrap.Mount;
 import io.trainyard.contract.internal.queue.Programs;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class Enclosure implements Confinement {
   private final Map<String, String> variables = new HashMap<>();
-  private final MemoryWatch memory = new MemoryWatch(Path.of("/proc/meminfo"));
+  private final MemoryWatch memory = new MemoryWatch(ProcFiles.MEMORY);
   private final ScriptFolder script;
   private final Map<String, String> owner;
   private final Optional<Sandbox> sandbox;

@@ -1,12 +1,11 @@
 package io.trainyard.node.worker.script;
 
+import io.trainyard.contract.internal.file.ProcFiles;
 import io.trainyard.contract.internal.thread.DaemonThreads;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Kills a script before Linux runs out of memory, which would freeze the computer. Thread-safe. */
@@ -14,7 +13,7 @@ final class MemoryWatch {
   static final String REASON =
       "The script was ended, because it would have exhausted the computer's memory.";
 
-  private static final long MAX_RESERVE_KILOBYTES = 1_000_000;
+  private static final long MAX_RESERVE_BYTES = 1_024_000_000;
 
   private final Path memoryInfo;
   private volatile boolean killed;
@@ -45,28 +44,19 @@ final class MemoryWatch {
 
   /** A script with less than a tenth of the memory is not to blame. */
   void check(Process script) {
-    long total = kilobytes(memoryInfo, "MemTotal");
-    long reserve = Math.min(total / 20, MAX_RESERVE_KILOBYTES);
-    if (kilobytes(memoryInfo, "MemAvailable|SwapFree") < reserve) {
+    long total = ProcFiles.bytes(memoryInfo, "MemTotal").orElse(0);
+    long reserve = Math.min(total / 20, MAX_RESERVE_BYTES);
+    if (ProcFiles.bytes(memoryInfo, "MemAvailable", "SwapFree").orElse(0) < reserve) {
       List<ProcessHandle> all =
           Stream.concat(Stream.of(script.toHandle()), script.descendants()).toList();
-      Stream<Path> states = all.stream().map(it -> Path.of("/proc/" + it.pid(), "status"));
-      if (states.mapToLong(it -> kilobytes(it, "RssAnon|RssShmem|VmSwap")).sum() > total / 10) {
+      Stream<Path> states = all.stream().map(it -> ProcFiles.ofProcess(it.pid(), "status"));
+      if (states
+              .mapToLong(it -> ProcFiles.bytes(it, "RssAnon", "RssShmem", "VmSwap").orElse(0))
+              .sum()
+          > total / 10) {
         killed = true;
         all.forEach(ProcessHandle::destroyForcibly);
       }
-    }
-  }
-
-  private static long kilobytes(Path file, String names) {
-    try {
-      return Pattern.compile("(?m)^(?:" + names + "):\\s*(\\d+)")
-          .matcher(Files.readString(file))
-          .results()
-          .mapToLong(line -> Long.parseLong(line.group(1)))
-          .sum();
-    } catch (IOException processHasEnded) {
-      return 0;
     }
   }
 }
