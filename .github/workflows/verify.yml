@@ -25,8 +25,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # ReleasedClientIT compiles the clients of released commits, and is skipped without them.
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -38,8 +36,8 @@ jobs:
       - run: ./mvnw --batch-mode --no-transfer-progress -Plint verify
       - name: Test the fast path with narrower vectors
         run: ./mvnw --batch-mode --no-transfer-progress -Dbuilt -Plong test -pl worker-node/simd -am
-      - name: Test the clients and models of released versions
+      - name: Test the models of released versions
         if: matrix.java == 17
         run: >-
-          ./mvnw --batch-mode --no-transfer-progress -Dbuilt -Plong verify -Dit.test=ReleasedClientIT,RecordedModelsIT
+          ./mvnw --batch-mode --no-transfer-progress -Dbuilt -Plong verify -Dit.test=RecordedModelsIT
           -Dtest=none

@@ -58,4 +58,14 @@ public enum LabelKind {
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
+
+  /** Reads the field {@code predict} of a run, which leaves out the usual kind. */
+  public static LabelKind orClasses(@Nullable LabelKind stated) {
+    return stated == null ? CLASSES : stated;
+  }
+
+  /** The value for the field {@code predict} of a run. */
+  public static @Nullable LabelKind unlessClasses(@Nullable LabelKind kind) {
+    return kind == CLASSES ? null : kind;
+  }
 }

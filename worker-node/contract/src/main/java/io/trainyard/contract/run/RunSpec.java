@@ -89,14 +89,14 @@ public record RunSpec(
 
   /** Returns a copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
-    LabelKind stated = kind == LabelKind.CLASSES ? null : kind;
+    LabelKind stated = LabelKind.unlessClasses(kind);
     return new RunSpec(
         model, dataset, hyperparameters, name, tags, workers, choice, stated, submittedBy, script);
   }
 
   /** What the run predicts; classes if that is not recorded. */
   public LabelKind label() {
-    return predict == null ? LabelKind.CLASSES : predict;
+    return LabelKind.orClasses(predict);
   }
 
   /** Returns a copy that so many workers train together. */

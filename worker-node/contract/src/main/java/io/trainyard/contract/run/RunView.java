@@ -89,7 +89,7 @@ public record RunView(
   }
 
   public LabelKind labelKind() {
-    return predict == null ? LabelKind.CLASSES : predict;
+    return LabelKind.orClasses(predict);
   }
 
   /** The name of its model type, or "script". */

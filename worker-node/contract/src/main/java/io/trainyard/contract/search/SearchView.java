@@ -109,7 +109,7 @@ public record SearchView(
   }
 
   public LabelKind labelKind() {
-    return predict == null ? LabelKind.CLASSES : predict;
+    return LabelKind.orClasses(predict);
   }
 
   /** What the search optimises. */

@@ -234,7 +234,12 @@ record MultiLabelScorer(
   public AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar) {
     TagPrediction first = (TagPrediction) prediction;
     return new AssessedItem(
-        first.position().place(), textOf(first.actual()), textOf(first.predicted()), null, similar);
+        first.position().place(),
+        textOf(first.actual()),
+        textOf(first.predicted()),
+        null,
+        similar,
+        null);
   }
 
   @Override

@@ -87,7 +87,7 @@ record RecoveredModel(
         /* workers= */ null,
         /* workerLimit= */ null,
         /* choice= */ null,
-        label == LabelKind.CLASSES ? null : label,
+        LabelKind.unlessClasses(label),
         /* submittedBy= */ null,
         /* script= */ null);
   }
