@@ -211,7 +211,7 @@ class Cluster:
         return frames.of_records(records).join(frames.of_settings(configs).add_prefix("config."))
 
     def _complete(self, run: Json) -> Json:
-        """In a list, a script lacks its settings and files, and has stand-ins for a model's."""
+        """In a list, a script lacks its settings and files. It shares the column `model`."""
         if "script" not in run:
             return run
         try:

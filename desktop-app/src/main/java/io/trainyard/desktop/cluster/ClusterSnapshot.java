@@ -69,11 +69,6 @@ public record ClusterSnapshot(
     return runs.stream().filter(run -> run.runId().equals(runId)).findFirst();
   }
 
-  /** The name of a run's dataset; empty for a script, which has none. */
-  public String datasetOf(RunView run) {
-    return run.script() == null ? datasets.of(run) : "";
-  }
-
   /** A name for a clone of the run that no other run has. */
   public String nameOfClone(RunView run) {
     return RunNames.ofClone(RunTexts.name(run), runs.stream().map(RunTexts::name));

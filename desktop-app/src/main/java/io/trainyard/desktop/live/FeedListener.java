@@ -1,8 +1,8 @@
 package io.trainyard.desktop.live;
 
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.util.List;
 
 /**
@@ -17,7 +17,7 @@ public interface FeedListener {
   /**
    * Receives the curves of a script, which the metrics of its history lack, before those metrics.
    */
-  default void series(ScriptSeries series, List<Metric> history) {}
+  default void series(RunSeries series, List<Metric> history) {}
 
   void logs(List<LogLine> lines);
 

@@ -3,11 +3,11 @@ package io.trainyard.desktop.live;
 import io.trainyard.client.RunsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.internal.series.SeriesSample;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.LiveDataStart;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ record StoredTelemetry(
     List<Metric> metrics,
     List<LogLine> lines,
     @Nullable LiveDataStart end,
-    @Nullable ScriptSeries series) {
+    @Nullable RunSeries series) {
   /** A master returns at most this many log lines. */
   private static final int MAX_LINES = 10_000;
 
@@ -34,7 +34,7 @@ record StoredTelemetry(
     MetricHistory metrics = runs.metrics(runId, MAX_POINTS);
     List<LogLine> lines = runs.logs(runId, MAX_LINES).lines();
     // So do the series, which must reach at least to where live data continues.
-    ScriptSeries series = script ? client.scripts().series(runId, SeriesSample.MAX_POINTS) : null;
+    RunSeries series = script ? client.runs().series(runId, SeriesSample.MAX_POINTS) : null;
     return new StoredTelemetry(metrics.metrics(), lines, metrics.end(), series);
   }
 }

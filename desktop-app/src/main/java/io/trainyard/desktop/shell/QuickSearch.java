@@ -211,7 +211,7 @@ final class QuickSearch {
     }
 
     private String datasetOf(RunView run) {
-      String name = context.snapshot().datasetOf(run);
+      String name = context.snapshot().datasets().of(run);
       return name.isEmpty() ? "" : "  ·  " + name;
     }
 

@@ -1,10 +1,8 @@
 package io.trainyard.desktop.text;
 
 import io.trainyard.client.DatasetNames;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.AttemptView;
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -24,14 +22,7 @@ public record RunTexts(Translations texts) {
 
   /** The name by which every page shows the run. */
   public static String name(RunView run) {
-    boolean encoder = Encoder.of(run.hyperparameters()).isPresent();
-    return name(
-        run.name(),
-        run.dataset(),
-        run.script() == null
-            ? RunNames.kind(run.model(), encoder, run.labelKind().hasBoxes())
-            : run.modelName().toLowerCase(Locale.ROOT),
-        run.runId());
+    return name(run.name(), run.work().subject(), run.work().kindInName(), run.runId());
   }
 
   /** The given name, or one such as {@code mnist-cnn-df42b9e8}. */
@@ -130,12 +121,12 @@ public record RunTexts(Translations texts) {
     }
     boolean atEnd = checkpoint.validationScore() != null;
     double epochs = atEnd ? checkpoint.epoch() : checkpoint.epoch() - 1;
-    return Math.min(1, epochs / run.hyperparameters().epochs());
+    return Math.min(1, epochs / run.training().hyperparameters().epochs());
   }
 
   /** Whether a time budget decides the epochs of a run. Steering the epochs ends that. */
   public static boolean followsClock(RunView run) {
-    return TimeText.secondsOf(run.hyperparameters()) > 0
+    return TimeText.secondsOf(run.training().hyperparameters()) > 0
         && run.steering().stream().noneMatch(one -> one.key() == SteerKey.EPOCHS && one.applied());
   }
 
@@ -151,7 +142,7 @@ public record RunTexts(Translations texts) {
   /** Whether a run has trained its networks, and now grows trees and tests them. */
   public static boolean growsTrees(RunView run) {
     RunProgress progress = run.progress();
-    return run.hyperparameters().trees()
+    return run.training().hyperparameters().trees()
         && progress != null
         && progress.phase() == RunProgress.Phase.TESTING;
   }

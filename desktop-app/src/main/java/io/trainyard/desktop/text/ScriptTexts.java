@@ -3,8 +3,6 @@ package io.trainyard.desktop.text;
 import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.score.Score;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.script.ScriptView;
 import java.util.Optional;
@@ -36,17 +34,6 @@ public record ScriptTexts(Translations texts) {
 
   private static String shortened(String name) {
     return name.length() <= MAX_NAME_LENGTH ? name : name.substring(0, MAX_NAME_LENGTH) + "…";
-  }
-
-  /** What a list sorts that figure by; null if it is not known whether more is better. */
-  public static @Nullable Score score(ScriptSummary summary) {
-    Double accuracy =
-        summary.latest().get(LoggedNames.validationAccuracy(summary.latest().keySet()));
-    Double loss = summary.latest().get(summary.loss());
-    if (accuracy != null && Double.isFinite(accuracy)) {
-      return ScoreMetric.ACCURACY.of(accuracy > 1 ? accuracy / 100 : accuracy);
-    }
-    return loss == null ? null : ScoreMetric.LOSS.of(loss);
   }
 
   /** A summary has the loss first. */

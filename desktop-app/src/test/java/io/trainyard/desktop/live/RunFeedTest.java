@@ -16,7 +16,6 @@ import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import io.trainyard.contract.telemetry.LiveDataStart;
@@ -24,6 +23,7 @@ import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.live.FeedStatus.Source;
 import io.trainyard.desktop.live.RunDataReader.Location;
@@ -305,7 +305,7 @@ class RunFeedTest {
     }
 
     @Override
-    public void series(ScriptSeries series, List<Metric> history) {
+    public void series(RunSeries series, List<Metric> history) {
       received.add("series " + series.sequence());
     }
 

@@ -7,12 +7,16 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs for tests, based on the golden example of the contract. */
 public final class SampleRuns {
+  public static final RunSeries NO_SERIES = new RunSeries(0, List.of(), null, null);
+
   private SampleRuns() {}
 
   public static RunView run(String id, RunState state) {

@@ -10,11 +10,11 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptPoint;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public final class SampleScripts {
                   "trial",
                   "choice",
                   "datasetId"));
-          json.put("model", "MLP").put("dataset", "train.py").set("script", tree(script));
+          json.set("script", tree(script));
           change.accept(json);
         });
   }
@@ -102,17 +102,17 @@ public final class SampleScripts {
   }
 
   /** The curve "loss", with one value for each step from 0. */
-  public static ScriptSeries series(long sequence, Double... losses) {
+  public static RunSeries series(long sequence, Double... losses) {
     List<Long> steps = LongStream.range(0, losses.length).boxed().toList();
-    ScriptSeries.Curve loss =
-        new ScriptSeries.Curve(
+    RunSeries.Curve loss =
+        new RunSeries.Curve(
             "loss",
             steps,
             List.of(losses),
             List.of(losses),
             losses.length,
             losses[losses.length - 1]);
-    return new ScriptSeries(sequence, List.of(loss), "loss", null);
+    return new RunSeries(sequence, List.of(loss), "loss", null);
   }
 
   private static JsonNode tree(ScriptView script) {

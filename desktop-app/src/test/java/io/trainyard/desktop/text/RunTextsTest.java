@@ -50,7 +50,7 @@ class RunTextsTest {
     assertThat(names.of(run)).isEqualTo(model);
     assertThat(names.size(run)).isEqualTo(size);
     assertThat(RunTexts.name(run)).isEqualTo("own-" + kind + "-a");
-    assertThat(RunNames.isGenerated("own-" + kind + "-3", run.model())).isTrue();
+    assertThat(RunNames.isGenerated("own-" + kind + "-3", run.training().model())).isTrue();
   }
 
   @Test
@@ -147,6 +147,6 @@ class RunTextsTest {
                 json.put("model", "MLP").withObjectProperty("hyperparameters").put("trees", true));
 
     assertThat(german.texts().modelNames().of(run)).isEqualTo("MLP + Bäume");
-    assertThat(german.texts().modelNames().of(RUN)).isEqualTo(RUN.model().name());
+    assertThat(german.texts().modelNames().of(RUN)).isEqualTo(RUN.training().model().name());
   }
 }

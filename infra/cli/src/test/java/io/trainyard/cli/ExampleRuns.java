@@ -12,6 +12,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.TrainingWork;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -52,10 +53,6 @@ public final class ExampleRuns {
         run.state(),
         run.since(),
         run.reason(),
-        run.model(),
-        run.dataset(),
-        run.datasetId(),
-        hyperparameters,
         run.tags(),
         run.notes(),
         run.archived(),
@@ -67,21 +64,25 @@ public final class ExampleRuns {
         run.submittedAt(),
         run.startedAt(),
         run.endedAt(),
-        run.checkpoint(),
-        run.steering(),
-        run.progress(),
-        withBestEpoch(result(), 1),
         run.error(),
         run.attempts(),
         run.origin(),
         null,
         null,
         null,
-        null,
-        null,
-        null,
-        null,
-        null);
+        new TrainingWork(
+            run.training().model(),
+            run.training().dataset(),
+            run.datasetId(),
+            hyperparameters,
+            run.checkpoint(),
+            run.steering(),
+            run.progress(),
+            withBestEpoch(result(), 1),
+            null,
+            null,
+            null,
+            null));
   }
 
   private static RunResult withBestEpoch(RunResult result, int epoch) {
@@ -123,10 +124,6 @@ public final class ExampleRuns {
         plain.state(),
         plain.since(),
         plain.reason(),
-        plain.model(),
-        plain.dataset(),
-        null,
-        plain.hyperparameters(),
         List.of("a", "b"),
         "first line\nsecond\u001b[2J",
         true,
@@ -138,13 +135,6 @@ public final class ExampleRuns {
         plain.submittedAt(),
         null,
         null,
-        new Checkpoint("c".repeat(64), 2_702_336, 1, 430, 0.9779, null, null),
-        List.of(
-            new Steering(SteerKey.LEARNING_RATE, 0.0005, 7, at, 512L),
-            new Steering(SteerKey.EPOCHS, 4, 8, at, null),
-            new Steering(SteerKey.EPOCHS, 8, 9, at, null)),
-        null,
-        null,
         null,
         List.of(
             new AttemptView(1, "worker-1", "LOST", "was killed", at, at, at, 0L, 430L, null, null),
@@ -153,11 +143,22 @@ public final class ExampleRuns {
         null,
         null,
         null,
-        null,
-        null,
-        null,
-        null,
-        null);
+        new TrainingWork(
+            plain.training().model(),
+            plain.training().dataset(),
+            null,
+            plain.training().hyperparameters(),
+            new Checkpoint("c".repeat(64), 2_702_336, 1, 430, 0.9779, null, null),
+            List.of(
+                new Steering(SteerKey.LEARNING_RATE, 0.0005, 7, at, 512L),
+                new Steering(SteerKey.EPOCHS, 4, 8, at, null),
+                new Steering(SteerKey.EPOCHS, 8, 9, at, null)),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null));
   }
 
   private static RunView run(
@@ -173,10 +174,6 @@ public final class ExampleRuns {
         state,
         CommandTestCluster.NOW,
         reason,
-        ModelType.CNN,
-        "mnist",
-        null,
-        Hyperparameters.defaultsOf(ModelType.CNN),
         List.of(),
         null,
         false,
@@ -188,21 +185,25 @@ public final class ExampleRuns {
         CommandTestCluster.NOW.minusSeconds(180),
         null,
         null,
-        null,
-        List.of(),
-        null,
-        result,
         error,
         List.of(),
         null,
         null,
         null,
-        result == null ? null : 1,
         null,
-        null,
-        null,
-        null,
-        null);
+        new TrainingWork(
+            ModelType.CNN,
+            "mnist",
+            null,
+            Hyperparameters.defaultsOf(ModelType.CNN),
+            null,
+            List.of(),
+            null,
+            result,
+            result == null ? null : 1,
+            null,
+            null,
+            null));
   }
 
   private static RunResult result() {

@@ -57,7 +57,7 @@ class ScriptRunsIT {
     String copy = client.transfers().take(export, TransferProgress.NONE).runs().get(0).runId();
 
     assertThat(client.runs().find(copy).script()).isEqualTo(before);
-    assertThat(client.scripts().series(copy, 10).curve("loss").orElseThrow().values())
+    assertThat(client.runs().series(copy, 10).curve("loss").orElseThrow().values())
         .containsExactly(2.5, 0.5);
     assertThat(client.runs().logs(copy, 10).lines())
         .extracting(LogLine::message)
@@ -122,7 +122,7 @@ class ScriptRunsIT {
                 .post(path, Map.of("batches", List.of(Map.of("sequence", 2, "output", large))))
                 .body())
         .contains("A batch can have at most");
-    assertThat(client.scripts().series(script.id(), 10).sequence()).isOne();
+    assertThat(client.runs().series(script.id(), 10).sequence()).isOne();
     client.runs().remove(script.end(RunState.CANCELLED));
   }
 

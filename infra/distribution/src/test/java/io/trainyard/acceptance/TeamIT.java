@@ -200,7 +200,7 @@ class TeamIT {
         .extracting(person -> person.client().models().find("baseline").runId())
         .isEqualTo(runs);
     assertThat(all)
-        .extracting(person -> person.client().runs().find("baseline").dataset())
+        .extracting(person -> person.client().runs().find("baseline").training().dataset())
         .containsExactly("fruits", "alice:fruits", "bob:fruits");
     assertThat(alice.client().runs().list(RunQuery.all(50).by(Person.ME)).runs())
         .extracting(RunView::runId, RunView::submittedBy)
@@ -373,7 +373,7 @@ class TeamIT {
 
     carol.client().scripts().storeFile(script.id(), "fruits.csv", fruits, TransferProgress.NONE);
 
-    assertThat(other.client().scripts().series(script.id(), 10).curves()).hasSize(2);
+    assertThat(other.client().runs().series(script.id(), 10).curves()).hasSize(2);
     assertThatThrownBy(
             () -> new ReportedScript(other.client().scripts(), script.id()).end(RunState.FAILED))
         .isInstanceOfSatisfying(

@@ -112,7 +112,7 @@ class TrainAgainIT {
                 Map.of(),
                 List.of()));
 
-    assertThat(second.hyperparameters().folds()).isEqualTo(5);
+    assertThat(second.training().hyperparameters().folds()).isEqualTo(5);
     assertThat(Objects.requireNonNull(second.result()).trainLoss())
         .isEqualTo(Objects.requireNonNull(first.result()).trainLoss());
     Improvement found = client.models().improvement(second.runId(), null);

@@ -83,8 +83,11 @@ public record DatasetNames(Map<String, String> byId, Set<String> all) {
     return person == null ? name : person + Person.SEPARATOR + name;
   }
 
+  /** Returns an empty text for a script, which has no dataset. */
   public String of(RunView run) {
-    return of(run.dataset(), run.datasetId());
+    return run.asTraining()
+        .map(training -> of(training.dataset(), training.datasetId()))
+        .orElse("");
   }
 
   /**

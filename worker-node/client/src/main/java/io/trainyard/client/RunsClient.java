@@ -21,6 +21,7 @@ import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -228,6 +229,13 @@ public final class RunsClient {
     Call call =
         Call.of(Route.RUN_REPORT, runId).query("withIds", withIds ? "true" : null).within(REPORT);
     new FileDownload(calls, call, (file, hash) -> {}, TransferProgress.NONE).saveTo(target);
+  }
+
+  /**
+   * Returns each metric of a training or a script with at most so many points, from 10 to 1,000.
+   */
+  public RunSeries series(String runId, int max) {
+    return calls.json(Call.of(Route.RUN_SERIES, runId).query("max", max), RunSeries.class);
   }
 
   private RunView view(Call call) {

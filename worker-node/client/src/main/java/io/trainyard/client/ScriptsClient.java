@@ -13,7 +13,6 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.script.ScriptSeries;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -45,11 +44,6 @@ public final class ScriptsClient {
 
   public RunView end(String runId, ScriptEnd end) {
     return calls.json(Call.of(Route.SCRIPT_END, runId).json(end).asRepeatable(), RunView.class);
-  }
-
-  /** Returns each metric with at most so many points, from 10 to 1,000. */
-  public ScriptSeries series(String runId, int max) {
-    return calls.json(Call.of(Route.SCRIPT_SERIES, runId).query("max", max), ScriptSeries.class);
   }
 
   public ScriptFile storeFile(String runId, String name, Path file, TransferProgress progress) {

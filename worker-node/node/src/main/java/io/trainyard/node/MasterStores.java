@@ -5,6 +5,7 @@ import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.engine.encoder.WeightsSource;
@@ -289,7 +290,7 @@ final class MasterStores {
     Stream<String> runs =
         registry
             .newestFirst()
-            .filter(run -> !run.hasEnded() && !run.isScript() && isTrainedOn(run, dataset))
+            .filter(run -> !run.hasEnded() && isTrainedOn(run, dataset))
             .map(Run::id);
     Stream<String> searches =
         registry.searches().active().stream()
@@ -302,7 +303,10 @@ final class MasterStores {
     if (run.datasetId() != null) {
       return dataset.id().equals(run.datasetId());
     }
-    String requested = run.spec().dataset();
+    return run.spec() instanceof TrainingSpec training && isNamedBy(dataset, training.dataset());
+  }
+
+  private static boolean isNamedBy(DatasetView dataset, String requested) {
     return dataset.hasName(requested)
         || dataset.allNames().stream()
             .anyMatch(name -> requested.equals(name + "@" + dataset.versionNumber()))

@@ -76,11 +76,11 @@ final class TimedTrainingBackend implements TrainingBackend, AutoCloseable {
     }
 
     private int epochs() {
-      return attemptSpec.spec().hyperparameters().epochs();
+      return attemptSpec.spec().training().hyperparameters().epochs();
     }
 
     private double accuracy() {
-      double rate = attemptSpec.spec().hyperparameters().learningRate();
+      double rate = attemptSpec.spec().training().hyperparameters().learningRate();
       return epoch.get() / (1.0 + epoch.get()) / (1 + Math.abs(Math.log10(rate / 0.001)));
     }
 

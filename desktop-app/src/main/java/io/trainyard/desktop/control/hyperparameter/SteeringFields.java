@@ -41,12 +41,13 @@ public final class SteeringFields {
 
   public SteeringFields(Translations texts, RunView run) {
     this.texts = texts;
-    this.begunEpochs = run.begunEpochs();
+    this.begunEpochs = run.training().begunEpochs();
     this.endsClock =
         Optional.of(new Fault("run.steer.endsClock", List.of(), false))
             .filter(any -> RunTexts.followsClock(run));
     this.currentRate =
-        steered(run, SteerKey.LEARNING_RATE).orElse(run.hyperparameters().learningRate());
+        steered(run, SteerKey.LEARNING_RATE)
+            .orElse(run.training().hyperparameters().learningRate());
     rate.setPromptText(texts.formats().shortest(currentRate));
     int inAll =
         steered(run, SteerKey.EPOCHS)

@@ -67,9 +67,7 @@ final class RunCard extends VBox {
 
   private void build() {
     getStyleClass().addAll("card", "pickable");
-    if (run.script() == null) {
-      ModelTypeColour.mark(this, run.model());
-    }
+    run.asTraining().ifPresent(training -> ModelTypeColour.mark(this, training.model()));
     meter.setVisible(run.script() == null);
     name.setMinWidth(40);
     name.setWrapText(true);

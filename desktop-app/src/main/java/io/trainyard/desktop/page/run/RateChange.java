@@ -11,7 +11,10 @@ import java.util.Optional;
 record RateChange(double from, double to) {
   /** Returns nothing if the rate is the submitted one, or the run ended without diverging. */
   static Optional<RateChange> undoable(RunView run) {
-    List<Double> rates = new ArrayList<>(List.of(run.hyperparameters().learningRate()));
+    if (run.steering().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Double> rates = new ArrayList<>(List.of(run.training().hyperparameters().learningRate()));
     run.steering().stream()
         .filter(steering -> steering.key() == SteerKey.LEARNING_RATE)
         .forEach(steering -> undoOrAdd(rates, steering.value()));

@@ -68,7 +68,7 @@ record RunChartFlags(Translations texts) {
   }
 
   private String before(RunView run, Steering steering) {
-    Hyperparameters given = run.hyperparameters();
+    Hyperparameters given = run.training().hyperparameters();
     boolean rate = steering.key() == SteerKey.LEARNING_RATE;
     String value =
         !rate && TimeText.secondsOf(given) > 0

@@ -79,10 +79,6 @@ final class RunDetailsCard {
     return pane;
   }
 
-  void openConfiguration() {
-    choice.select(1);
-  }
-
   PanelCard card() {
     return card;
   }
@@ -96,7 +92,7 @@ final class RunDetailsCard {
             run,
             texts.sentences(),
             texts.formats()::dayAndTime,
-            cluster.datasetOf(run),
+            cluster.datasets().of(run),
             null,
             cluster.lostWorkers());
     // A script can have a thousand facts, which are laid out only while they are seen.

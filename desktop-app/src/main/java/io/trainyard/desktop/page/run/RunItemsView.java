@@ -11,7 +11,6 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.theme.StyleSheets;
-import java.util.Objects;
 import javafx.scene.control.ScrollPane;
 
 /** Some items of the dataset on which a run trains. */
@@ -54,7 +53,7 @@ final class RunItemsView extends ScrollPane {
   }
 
   private Loaded load(RunView run) {
-    String ref = Objects.requireNonNullElse(run.datasetId(), run.dataset());
+    String ref = run.training().datasetReference();
     DatasetApi api = new DatasetApi(context.connection());
     DatasetView dataset = api.find(ref);
     return new Loaded(dataset, api.samples(dataset));

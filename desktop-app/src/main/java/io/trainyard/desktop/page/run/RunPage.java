@@ -1,10 +1,10 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -262,7 +262,9 @@ public final class RunPage extends Page {
 
   /** Says so if the charts do not show the model of the run. */
   private String chartNote(RunView run) {
-    if (run.hyperparameters().fineTunes() && !run.hasAdapters()) {
+    if (run.work() instanceof TrainingWork work
+        && work.hyperparameters().fineTunes()
+        && !work.hasAdapters()) {
       return texts.get("run.chart.discarded");
     }
     return EstimateTexts.isForecast(run) ? texts.get("run.chart.networkOnly") : "";
@@ -340,7 +342,7 @@ public final class RunPage extends Page {
     RunProgress progress = run.progress();
     return (run.state() == RunState.STARTING || run.state() == RunState.RUNNING)
         && (progress == null || progress.phase() == RunProgress.Phase.LOADING)
-        && Encoder.of(run.hyperparameters()).isPresent();
+        && run.work().encoder().isPresent();
   }
 
   private void copyCommand() {

@@ -35,14 +35,17 @@ final class TrainCommandLine {
   static String of(RunView run) {
     StringBuilder command =
         new StringBuilder("trainyard train")
-            .append(isPretrained(run) ? "" : " " + run.model().name().toLowerCase(Locale.ROOT))
+            .append(
+                isPretrained(run)
+                    ? ""
+                    : " " + run.training().model().name().toLowerCase(Locale.ROOT))
             .append(" --dataset ")
-            .append(run.datasetId() == null ? run.dataset() : run.datasetId());
-    boolean timed = TimeText.secondsOf(run.hyperparameters()) > 0;
+            .append(run.training().datasetReference());
+    boolean timed = TimeText.secondsOf(run.training().hyperparameters()) > 0;
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
       if ((definition.group() == Group.BASIC
               && !(timed && definition == HyperparameterCatalog.EPOCHS))
-          || run.hyperparameters().additional().containsKey(definition.key())
+          || run.training().hyperparameters().additional().containsKey(definition.key())
           || dependsOnDataset(definition, run)) {
         command.append(option(definition, run));
       }
@@ -52,12 +55,13 @@ final class TrainCommandLine {
 
   /** Then the encoder decides the model type. */
   private static boolean isPretrained(RunView run) {
-    return Encoder.inFrontOf(run.hyperparameters()).isPresent();
+    return Encoder.inFrontOf(run.training().hyperparameters()).isPresent();
   }
 
   /** A run records what differs from its model type, but the command starts from the dataset. */
   private static boolean dependsOnDataset(HyperparameterDefinition<?> definition, RunView run) {
-    if (TabularRecipe.isUsedBy(run.hyperparameters()) && definition == HyperparameterCatalog.KEEP) {
+    if (TabularRecipe.isUsedBy(run.training().hyperparameters())
+        && definition == HyperparameterCatalog.KEEP) {
       return true;
     }
     if (isPretrained(run)
@@ -66,20 +70,30 @@ final class TrainCommandLine {
       return true;
     }
     if (definition == HyperparameterCatalog.RESOLUTION) {
-      return run.labelKind().hasBoxes();
+      return run.training().labelKind().hasBoxes();
     } else if (definition == HyperparameterCatalog.ADAMW_FACTOR) {
-      return run.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, run.model()).equals("muon");
+      return run.training()
+          .hyperparameters()
+          .get(HyperparameterCatalog.OPTIMIZER, run.training().model())
+          .equals("muon");
     } else if (definition.equals(HyperparameterCatalog.FOLDS)) {
       // Recordings get a schedule and folds, also with a model type.
-      return run.hyperparameters().additional().containsKey(HyperparameterCatalog.SCHEDULE.key());
+      return run.training()
+          .hyperparameters()
+          .additional()
+          .containsKey(HyperparameterCatalog.SCHEDULE.key());
     }
     return (FOLLOW_DATASET.contains(definition)
-            || (run.model() == ModelType.CNN && FOLLOW_PICTURES.contains(definition)))
-        && LayerSettings.applies(definition, run.model(), run.hyperparameters());
+            || (run.training().model() == ModelType.CNN && FOLLOW_PICTURES.contains(definition)))
+        && LayerSettings.applies(
+            definition, run.training().model(), run.training().hyperparameters());
   }
 
   private static <T> String option(HyperparameterDefinition<T> definition, RunView run) {
-    String value = definition.type().toText(run.hyperparameters().get(definition, run.model()));
+    String value =
+        definition
+            .type()
+            .toText(run.training().hyperparameters().get(definition, run.training().model()));
     return " " + definition.option() + " " + (value.contains(" ") ? '"' + value + '"' : value);
   }
 }

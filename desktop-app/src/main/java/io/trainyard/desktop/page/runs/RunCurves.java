@@ -1,9 +1,9 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
@@ -38,7 +38,7 @@ final class RunCurves {
   private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(3);
 
   private final Function<String, MetricHistory> source;
-  private final Function<String, ScriptSeries> series;
+  private final Function<String, RunSeries> series;
   private final TaskRunner tasks;
   private final Clock clock;
   private final Map<String, Curve> known =
@@ -55,7 +55,7 @@ final class RunCurves {
   /** Background threads call the functions, which load a selection of a run's metrics. */
   RunCurves(
       Function<String, MetricHistory> source,
-      Function<String, ScriptSeries> series,
+      Function<String, RunSeries> series,
       TaskRunner tasks,
       Clock clock) {
     this.source = source;
@@ -68,8 +68,8 @@ final class RunCurves {
     return runId -> context.client().runs().metrics(runId, POINTS);
   }
 
-  static Function<String, ScriptSeries> ofScripts(PageContext context) {
-    return runId -> context.client().scripts().series(runId, POINTS);
+  static Function<String, RunSeries> ofScripts(PageContext context) {
+    return runId -> context.client().runs().series(runId, POINTS);
   }
 
   /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
@@ -62,10 +63,10 @@ record RunFilter(
   boolean matches(RunView run, DatasetNames datasets) {
     return (state == null || DisplayedState.of(run) == state)
         && (model == null
-            || (run.script() == null
-                && model.equals(ModelOption.of(run.model(), run.hyperparameters()))))
+            || (run.work() instanceof TrainingWork training
+                && model.equals(ModelOption.of(training.model(), training.hyperparameters()))))
         && (!onlyScripts() || run.script() != null)
-        && (dataset == null || (run.script() == null && datasets.of(run).equals(dataset)))
+        && (dataset == null || datasets.of(run).equals(dataset))
         && (tag == null || run.tags().contains(tag))
         && run.archived() == archived
         && (text.isBlank() || containsText(run, text.strip().toLowerCase(Locale.ROOT)));

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.client.DatasetNames;
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** All settings by which runs can be grouped and charted. Immutable. */
 final class RunSettings {
@@ -28,24 +26,17 @@ final class RunSettings {
         new RunSetting(
             "dataset",
             texts.get("runs.column.dataset"),
-            run -> run.script() == null ? datasets.get().of(run) : null,
+            run -> run.asTraining().isPresent() ? datasets.get().of(run) : null,
             Object::toString));
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
       settings.add(
           new RunSetting(
               definition.key(),
               names.label(definition),
-              run -> valueOf(definition, run),
+              run -> run.work().setting(definition.key()),
               names::value));
     }
     this.all = List.copyOf(settings);
-  }
-
-  private static @Nullable Object valueOf(HyperparameterDefinition<?> definition, RunView run) {
-    return run.script() == null
-            && LayerSettings.applies(definition, run.model(), run.hyperparameters())
-        ? run.hyperparameters().get(definition, run.model())
-        : null;
   }
 
   /** The settings with at least two values among these runs. */

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.SearchView;
@@ -17,12 +18,12 @@ import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
-import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.scene.control.CheckBox;
@@ -118,9 +119,7 @@ final class RunsTableColumns {
   }
 
   private @Nullable Score scoreOf(RunView run) {
-    return run.script() == null
-        ? rows.shared().score(run)
-        : ScriptTexts.score(run.script().summary());
+    return run.script() == null ? rows.shared().score(run) : run.script().summary().score();
   }
 
   /** Steps are sorted after all percentages. */
@@ -233,17 +232,13 @@ final class RunsTableColumns {
 
   private <T extends Number> TableColumn<RunRow, RunEntry> setting(
       String id, double width, Function<Hyperparameters, T> value, Function<T, String> format) {
+    Function<RunEntry, Optional<T>> given =
+        entry -> entry.run().asTraining().map(TrainingWork::hyperparameters).map(value);
     return number(
         id,
         width,
-        entry ->
-            entry.run().script() == null
-                ? value.apply(entry.run().hyperparameters()).doubleValue()
-                : Double.NEGATIVE_INFINITY,
-        entry ->
-            entry.run().script() == null
-                ? format.apply(value.apply(entry.run().hyperparameters()))
-                : LocalFormats.NONE);
+        entry -> given.apply(entry).map(Number::doubleValue).orElse(Double.NEGATIVE_INFINITY),
+        entry -> given.apply(entry).map(format).orElse(LocalFormats.NONE));
   }
 
   private TableColumn<RunRow, RunEntry> testLoss() {
@@ -291,7 +286,7 @@ final class RunsTableColumns {
   }
 
   private String dataset(RunView run) {
-    return orDash(context.snapshot().datasetOf(run));
+    return orDash(context.snapshot().datasets().of(run));
   }
 
   private String reason(RunEntry entry) {

@@ -92,7 +92,9 @@ final class AdditionalSettings {
   private boolean canFineTune(ModelOption model) {
     // A clone keeps its settings, and those of a frozen encoder do not suit fine-tuning.
     if (!model.pretrained() || parent != null) {
-      return model.pretrained() && parent != null && parent.hyperparameters().fineTunes();
+      return model.pretrained()
+          && parent != null
+          && parent.training().hyperparameters().fineTunes();
     }
     Hyperparameters frozen = options.defaultsOf(model);
     String encoder = typed(HyperparameterCatalog.ENCODER, model).get();
@@ -143,8 +145,8 @@ final class AdditionalSettings {
     return run != null
         && dataset != null
         && dataset.id().equals(run.datasetId())
-        && model.equals(ModelOption.of(run.model(), run.hyperparameters()))
-        && run.hyperparameters().additional().containsKey(definition.key())
+        && model.equals(ModelOption.of(run.training().model(), run.training().hyperparameters()))
+        && run.training().hyperparameters().additional().containsKey(definition.key())
         && !LayerSettings.isReplaced(definition, method(model).additional());
   }
 

@@ -48,12 +48,12 @@ final class CloneEdits {
     // A preview has no name. Without the rate, which changes nothing else, it has its default.
     boolean statesRate = name != null && basic.isEdited(basic.learningRate);
     return new CloneRequest(
-        ifChanged(parent.model().name(), model.name()),
+        ifChanged(parent.training().model().name(), model.name()),
         ifChanged(parentDataset, form.dataset().get().strip()),
         basic.edited(basic.epochs),
         basic.edited(basic.batchSize),
         statesRate ? LocalFormats.parse(basic.learningRate.get()) : null,
-        ifChanged(parent.hyperparameters().seed(), BasicSettings.whole(basic.seed)),
+        ifChanged(parent.training().hyperparameters().seed(), BasicSettings.whole(basic.seed)),
         null,
         name,
         name == null ? null : ifChanged(parent.tags(), form.tagList()),
@@ -81,7 +81,7 @@ final class CloneEdits {
     ModelOption model = form.model().get();
     AdditionalSettings input = form.additional();
     Map<String, Object> shown = input.request(model);
-    Map<String, Object> inherited = parent.hyperparameters().additionalFor(model.type());
+    Map<String, Object> inherited = parent.training().hyperparameters().additionalFor(model.type());
     Map<String, Object> edits = new TreeMap<>();
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
       Object usual = setting.defaultOf(model.type()).orElse(null);

@@ -103,7 +103,7 @@ final class NewTrainingViewModel {
   }
 
   private Optional<Encoder> parentEncoder() {
-    return parent().flatMap(run -> Encoder.of(run.hyperparameters()));
+    return parent().flatMap(run -> run.work().encoder());
   }
 
   /** Selects a model for the user, unless it does not suit the dataset. */
@@ -182,7 +182,9 @@ final class NewTrainingViewModel {
   /** For a clone, the settings that its parent did not state have the model type's defaults. */
   private Hyperparameters additionalDefaults(ModelOption option) {
     RunView run = parent().orElse(null);
-    if (run == null || !option.equals(ModelOption.of(run.model(), run.hyperparameters()))) {
+    if (run == null
+        || !option.equals(
+            ModelOption.of(run.training().model(), run.training().hyperparameters()))) {
       return defaultsOf(option);
     }
     Hyperparameters usual = Hyperparameters.defaultsOf(option.type());
@@ -241,11 +243,11 @@ final class NewTrainingViewModel {
     previews.clear();
     modelChosen = true;
 
-    model.set(ModelOption.of(run.model(), run.hyperparameters()));
+    model.set(ModelOption.of(run.training().model(), run.training().hyperparameters()));
     dataset.set(datasetName);
-    basic.reset(run.hyperparameters());
+    basic.reset(run.training().hyperparameters());
     additional.use(options, encoders(), run);
-    additional.fill(run.hyperparameters().additional(), model.get());
+    additional.fill(run.training().hyperparameters().additional(), model.get());
     name.set("");
     tags.set(String.join(", ", run.tags()));
   }

@@ -153,7 +153,7 @@ public final class ChangeBar extends VBox {
             .anyMatch(
                 run ->
                     newest.id().equals(run.datasetId())
-                        || newest.versionName().equals(run.dataset()));
+                        || newest.versionName().equals(run.work().subject()));
     return Optional.of(newest).filter(any -> !trained && changes.runId().isPresent());
   }
 

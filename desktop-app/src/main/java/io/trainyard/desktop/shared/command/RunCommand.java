@@ -58,13 +58,11 @@ public enum RunCommand {
   }
 
   private boolean appliesTo(RunView run) {
-    if (run.script() != null && (this == CLONE || this == CONTINUE || this == STEER)) {
-      // Their forms would start from stand-ins.
-      return false;
-    }
     ScriptView script = run.script();
-    if (script != null && (this == PAUSE || (this == RETRY && script.spec().job() == null))) {
-      // Only the queue has a script's folder, and nobody has its state.
+    if (script != null
+        && (List.of(CLONE, CONTINUE, STEER, PAUSE).contains(this)
+            || (this == RETRY && script.spec().job() == null))) {
+      // Trainyard has neither the state of a script, nor the folder of one that was not queued.
       return false;
     }
     boolean ended = run.state().isTerminal();

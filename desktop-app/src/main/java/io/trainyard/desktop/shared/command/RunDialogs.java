@@ -120,7 +120,7 @@ record RunDialogs(Translations texts) {
     int epochs =
         RunTexts.followsClock(run)
             ? EarlyStopping.plannedEpochs(run)
-            : run.hyperparameters().epochs();
+            : run.training().hyperparameters().epochs();
     ContinueFields input = new ContinueFields(texts, run, epochs);
 
     Label wrong = LabelFactory.wrapped("", "field-hint", "wrong");

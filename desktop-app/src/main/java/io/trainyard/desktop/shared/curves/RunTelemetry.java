@@ -3,10 +3,10 @@ package io.trainyard.desktop.shared.curves;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptData;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.live.FeedListener;
@@ -37,7 +37,7 @@ public final class RunTelemetry implements FeedListener {
   private volatile boolean ofScript;
 
   @Override
-  public void series(ScriptSeries series, List<Metric> history) {
+  public void series(RunSeries series, List<Metric> history) {
     followScript();
     script.set(series, history);
   }

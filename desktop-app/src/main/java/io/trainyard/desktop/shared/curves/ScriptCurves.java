@@ -4,8 +4,8 @@ import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptPoint;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Point;
@@ -54,7 +54,7 @@ public final class ScriptCurves {
       lastStep = 0;
       goesBack = false;
       if (name != null && names.contains(name)) {
-        ScriptSeries.Curve curve = sample.curve(name);
+        RunSeries.Curve curve = sample.curve(name);
         divisor = curve.values().stream().anyMatch(this::isPercent) ? PERCENT : 1;
         for (int i = 0; i < curve.steps().size(); i++) {
           long step = curve.steps().get(i);
@@ -113,7 +113,7 @@ public final class ScriptCurves {
   }
 
   /** Takes the master's curves, unless the live ones have come as far. */
-  synchronized void set(ScriptSeries stored, List<Metric> history) {
+  synchronized void set(RunSeries stored, List<Metric> history) {
     if (stored.sequence() > sample.sequence()) {
       history.forEach(this::addTime);
       loss = stored.loss();

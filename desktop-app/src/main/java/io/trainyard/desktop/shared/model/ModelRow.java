@@ -79,10 +79,10 @@ record ModelRow(
         new ModelRow(
             run.runId(),
             RunTexts.name(run),
-            run.model(),
-            ModelNames.encoderOf(run.hyperparameters()),
-            run.hasAdapters(),
-            run.hasTrees(),
+            run.training().model(),
+            ModelNames.encoderOf(run.training().hyperparameters()),
+            run.training().hasAdapters(),
+            run.training().hasTrees(),
             LabelType.kindOf(run.scoreMetric()),
             result.modelId(),
             result.testScore(),
@@ -116,9 +116,9 @@ record ModelRow(
     return new ModelRow(
         run.runId(),
         RunTexts.name(run),
-        run.model(),
-        ModelNames.encoderOf(run.hyperparameters()),
-        run.hasAdapters(),
+        run.training().model(),
+        ModelNames.encoderOf(run.training().hyperparameters()),
+        run.training().hasAdapters(),
         false, // Checkpoints have only the network.
         LabelType.kindOf(run.scoreMetric()),
         null,

@@ -56,7 +56,7 @@ public final class RemainingTime {
     double steered =
         RunTexts.followsClock(run)
             ? 1
-            : (double) progress.epochs() / run.hyperparameters().epochs();
+            : (double) progress.epochs() / run.training().hyperparameters().epochs();
     // The estimate counts only free computers, so it lacks those that help with this run.
     double expected =
         progress.workers() == null ? share * steered * telemetry.expected().toMillis() : 0;

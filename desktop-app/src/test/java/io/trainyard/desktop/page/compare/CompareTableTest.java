@@ -87,7 +87,7 @@ class CompareTableTest {
     assertThat(
             texts(
                 new Comparison(
-                    List.of(outcome("a"), Outcome.of(stopped, List.of())),
+                    List.of(outcome("a"), Outcome.of(stopped, SampleRuns.NO_SERIES)),
                     List.of(),
                     List.of(),
                     Map.of())))
@@ -220,7 +220,7 @@ class CompareTableTest {
   }
 
   private static Outcome outcome(String id) {
-    return Outcome.of(SampleRuns.run(id, RunState.SUCCEEDED), List.of());
+    return Outcome.of(SampleRuns.run(id, RunState.SUCCEEDED), SampleRuns.NO_SERIES);
   }
 
   private static List<String> texts(Comparison comparison) throws Exception {

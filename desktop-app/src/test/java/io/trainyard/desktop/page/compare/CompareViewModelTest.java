@@ -6,7 +6,6 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -34,9 +33,7 @@ class CompareViewModelTest {
         Stream.of("a", "b", "c").map(id -> SampleRuns.run(id, RunState.SUCCEEDED)).toList();
     for (RunView run : runs) {
       String path = "/api/v1/runs/" + run.runId();
-      master
-          .on(path, run)
-          .on(path + "/metrics", new MetricHistory(run.runId(), 0, List.of(), null));
+      master.on(path, run).on(path + "/series", SampleRuns.NO_SERIES);
     }
     cluster.setRuns(runs.toArray(RunView[]::new));
     viewModel = new CompareViewModel(window.context(cluster, folder));

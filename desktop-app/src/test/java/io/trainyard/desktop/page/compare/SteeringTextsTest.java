@@ -48,7 +48,8 @@ class SteeringTextsTest {
     Setting seed = new Setting(Setting.Key.SEED, null, List.of("1", "2"));
     Comparison comparison =
         new Comparison(
-            List.of(Outcome.of(PLAIN, List.of()), Outcome.of(steered, List.of())),
+            List.of(
+                Outcome.of(PLAIN, SampleRuns.NO_SERIES), Outcome.of(steered, SampleRuns.NO_SERIES)),
             List.of(seed, english),
             List.of(),
             Map.of());

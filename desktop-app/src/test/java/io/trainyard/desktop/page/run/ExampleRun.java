@@ -11,6 +11,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -42,10 +43,6 @@ final class ExampleRun {
         state,
         over ? end : STARTED,
         over ? "Trained on worker-1." : "Learns on worker-1.",
-        ModelType.CNN,
-        "mnist",
-        "9c1f6a0e5b7d4c3288f1e0d94a6b57c2e3f40816a5d9b2c7f1038e6d4b5a9c70",
-        Hyperparameters.of(EPOCHS, 128, 0.001, 42),
         List.of("baseline"),
         null,
         false,
@@ -57,10 +54,6 @@ final class ExampleRun {
         STARTED.minusSeconds(1),
         STARTED,
         over ? end : null,
-        over ? null : new Checkpoint("c".repeat(64), 2_702_336, 3, RESUMED, 0.9779, null, null),
-        List.of(new Steering(SteerKey.LEARNING_RATE, 0.0005, 7, STARTED.plusSeconds(130), 1_700L)),
-        null,
-        state == RunState.SUCCEEDED ? result() : null,
         null,
         List.of(
             attempt(1, "worker-2", "LOST", 0, (long) RESUMED, STARTED),
@@ -75,11 +68,20 @@ final class ExampleRun {
         null,
         null,
         null,
-        null,
-        null,
-        null,
-        null,
-        null);
+        new TrainingWork(
+            ModelType.CNN,
+            "mnist",
+            "9c1f6a0e5b7d4c3288f1e0d94a6b57c2e3f40816a5d9b2c7f1038e6d4b5a9c70",
+            Hyperparameters.of(EPOCHS, 128, 0.001, 42),
+            over ? null : new Checkpoint("c".repeat(64), 2_702_336, 3, RESUMED, 0.9779, null, null),
+            List.of(
+                new Steering(SteerKey.LEARNING_RATE, 0.0005, 7, STARTED.plusSeconds(130), 1_700L)),
+            null,
+            state == RunState.SUCCEEDED ? result() : null,
+            null,
+            null,
+            null,
+            null));
   }
 
   private static AttemptView attempt(

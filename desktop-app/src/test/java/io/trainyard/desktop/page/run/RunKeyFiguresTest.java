@@ -40,7 +40,7 @@ class RunKeyFiguresTest {
             1,
             RunProgress.Phase.TRAINING,
             1,
-            SampleRuns.run("a", RunState.RUNNING).hyperparameters().epochs(),
+            SampleRuns.run("a", RunState.RUNNING).training().hyperparameters().epochs(),
             20,
             2_580,
             null,

@@ -46,10 +46,11 @@ class ListedScriptsTest {
     assertThat(finds(RunFilter.ALL.withScripts(), SampleRuns.run("a", RunState.RUNNING))).isFalse();
     assertThat(
             finds(
-                RunFilter.ALL.withModel(ModelOption.of(SCRIPT.model(), SCRIPT.hyperparameters())),
+                RunFilter.ALL.withModel(
+                    ModelOption.of(SCRIPT.training().model(), SCRIPT.training().hyperparameters())),
                 SCRIPT))
         .isFalse();
-    assertThat(finds(RunFilter.ALL.withDataset(SCRIPT.dataset()), SCRIPT)).isFalse();
+    assertThat(finds(RunFilter.ALL.withDataset(SCRIPT.training().dataset()), SCRIPT)).isFalse();
   }
 
   @Test

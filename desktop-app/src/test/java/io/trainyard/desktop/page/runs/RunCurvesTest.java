@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.page.SampleRecords;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.task.ManualTaskExecutor;
@@ -28,7 +28,7 @@ class RunCurvesTest {
   private final MovedClock clock = new MovedClock();
   private final RunCurves curves =
       new RunCurves(
-          this::metrics, id -> new ScriptSeries(0, List.of(), null, null), executor.tasks(), clock);
+          this::metrics, id -> new RunSeries(0, List.of(), null, null), executor.tasks(), clock);
   private boolean isDown;
 
   private MetricHistory metrics(String runId) {

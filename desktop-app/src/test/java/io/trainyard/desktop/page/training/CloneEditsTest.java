@@ -34,7 +34,7 @@ class CloneEditsTest {
 
   @BeforeEach
   void begin() {
-    form.fillFrom(parent, parent.dataset());
+    form.fillFrom(parent, parent.training().dataset());
   }
 
   private CloneRequest changes() {
@@ -50,14 +50,14 @@ class CloneEditsTest {
 
   @Test
   void containsChangedSettings() {
-    ModelType other = parent.model() == ModelType.LSTM ? ModelType.MLP : ModelType.LSTM;
+    ModelType other = parent.training().model() == ModelType.LSTM ? ModelType.MLP : ModelType.LSTM;
     form.model().set(ModelOption.of(other));
     form.learningRate().set("0.5");
     form.tags().set("");
 
     CloneRequest changes = changes();
 
-    assertThat(changes.modelOr(parent.model())).isEqualTo(other);
+    assertThat(changes.modelOr(parent.training().model())).isEqualTo(other);
     assertThat(changes.learningRate()).isEqualTo(0.5);
     assertThat(changes.tags()).isEmpty();
     assertThat(changes.dataset()).isNull();

@@ -110,11 +110,12 @@ class NewTrainingViewModelTest {
   void copiesTheSettingsButNotTheNameOfAClonedRun() {
     RunView run = SampleRuns.run("mnist-cnn-1", RunState.SUCCEEDED);
 
-    form.fillFrom(run, run.dataset());
+    form.fillFrom(run, run.training().dataset());
 
     TaskRequest request = form.requests().request("x");
     assertThat(request.name()).isEqualTo("x");
-    assertThat(request.toSpec(run.model()).hyperparameters()).isEqualTo(run.hyperparameters());
+    assertThat(request.toSpec(run.training().model()).hyperparameters())
+        .isEqualTo(run.training().hyperparameters());
   }
 
   @Test
@@ -184,7 +185,7 @@ class NewTrainingViewModelTest {
     RunView run = SampleRuns.run("mnist-cnn-1", RunState.SUCCEEDED);
     form.fillFrom(run, "flowers");
     form.useDefaults(tableDefaults(), 129);
-    assertThat(form.epochs().get()).isEqualTo("" + run.hyperparameters().epochs());
+    assertThat(form.epochs().get()).isEqualTo("" + run.training().hyperparameters().epochs());
 
     form.forgetParent();
 

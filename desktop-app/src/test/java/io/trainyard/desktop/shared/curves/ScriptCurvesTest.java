@@ -9,8 +9,8 @@ import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptProbe;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.chart.PointSeries;
 import java.util.Arrays;
 import java.util.List;
@@ -42,8 +42,8 @@ class ScriptCurvesTest {
 
   @Test
   void drawsTheSpikeOfAReducedCurveAndSmoothsItsMeans() {
-    ScriptSeries.Curve reduced =
-        new ScriptSeries.Curve(
+    RunSeries.Curve reduced =
+        new RunSeries.Curve(
             "loss",
             List.of(0L, 2_500L, 5_000L),
             List.of(1.0, 50.0, 1.0),
@@ -51,7 +51,7 @@ class ScriptCurvesTest {
             5_001,
             1);
 
-    telemetry.series(new ScriptSeries(1, List.of(reduced), "loss", null), List.of());
+    telemetry.series(new RunSeries(1, List.of(reduced), "loss", null), List.of());
 
     assertThat(values(telemetry.trainingLoss())).containsExactly(1.0, 50.0, 1.0);
     assertThat(Arrays.stream(telemetry.trainingLoss().outline()).max().orElseThrow())
@@ -69,7 +69,7 @@ class ScriptCurvesTest {
   @Test
   void drawsNoLossForAScriptThatLogsNone() {
     List<Metric> history = List.of(batch(1, null, null));
-    telemetry.series(new ScriptSeries(1, List.of(), null, null), history);
+    telemetry.series(new RunSeries(1, List.of(), null, null), history);
     telemetry.metrics(history);
     log(2, 5, "reward", 7);
 

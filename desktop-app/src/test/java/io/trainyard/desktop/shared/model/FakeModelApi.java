@@ -27,6 +27,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.desktop.kind.table.ShipTable;
@@ -322,10 +323,6 @@ final class FakeModelApi extends ModelApi {
         RunState.RUNNING,
         NOW.minusSeconds(60),
         "runs on worker-1",
-        kind,
-        "mnist",
-        "7c02aa91".repeat(8),
-        Hyperparameters.defaultsOf(kind),
         List.of(),
         null,
         false,
@@ -337,21 +334,25 @@ final class FakeModelApi extends ModelApi {
         NOW.minusSeconds(60),
         NOW.minusSeconds(50),
         null,
-        saved == null ? null : new Checkpoint("c" + saved, 9, epoch, saved, null, null, null),
-        List.of(),
-        RunProgress.ofOneWorker(
-            run, 1, RunProgress.Phase.TRAINING, epoch, 3, 100, 300, 0.3, 2400.0),
-        null,
         null,
         List.of(),
         null,
         null,
         null,
         null,
-        null,
-        null,
-        null,
-        null,
-        null);
+        new TrainingWork(
+            kind,
+            "mnist",
+            "7c02aa91".repeat(8),
+            Hyperparameters.defaultsOf(kind),
+            saved == null ? null : new Checkpoint("c" + saved, 9, epoch, saved, null, null, null),
+            List.of(),
+            RunProgress.ofOneWorker(
+                run, 1, RunProgress.Phase.TRAINING, epoch, 3, 100, 300, 0.3, 2400.0),
+            null,
+            null,
+            null,
+            null,
+            null));
   }
 }

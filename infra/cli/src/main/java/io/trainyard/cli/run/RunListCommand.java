@@ -16,7 +16,7 @@ import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunQuery.Archived;
 import io.trainyard.contract.run.RunQuery.Sort;
 import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.search.SearchView;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,9 @@ public final class RunListCommand extends ListCommand {
     DatasetNames datasets =
         datasetNames(
             Stream.concat(
-                runs.runs().stream().map(RunView::dataset),
+                runs.runs().stream()
+                    .flatMap(run -> run.asTraining().stream())
+                    .map(TrainingWork::dataset),
                 listed.stream().map(SearchView::dataset)));
     RunTable table = RunTable.of(runs.runs(), datasets).with(listed, sort, limit);
     TerminalOutput output = context.terminal();

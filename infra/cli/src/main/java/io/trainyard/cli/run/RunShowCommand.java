@@ -14,13 +14,13 @@ import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.RunChanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -46,7 +46,7 @@ public final class RunShowCommand extends ClusterCommand {
     if (json) {
       return answer(new ShownRun(view, network.orElse(null), effect.orElse(null)));
     }
-    String dataset = datasetNames(Stream.of(view.dataset())).of(view);
+    String dataset = datasetNames(view.asTraining().map(TrainingWork::dataset).stream()).of(view);
     RunResult result = view.result();
     Assessment assessment = result == null ? null : printVerdict(view, result).current();
     printAdvice(

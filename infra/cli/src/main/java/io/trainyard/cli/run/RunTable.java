@@ -122,7 +122,7 @@ final class RunTable {
             run.runId(),
             name == null ? "-" : name,
             ModelNames.PLAIN.of(run),
-            run.dataset().isEmpty() || run.script() != null ? "-" : datasets.of(run),
+            datasets.of(run).isEmpty() ? "-" : datasets.of(run),
             run.state().name(),
             progress));
   }

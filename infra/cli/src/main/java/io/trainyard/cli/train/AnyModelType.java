@@ -3,8 +3,8 @@ package io.trainyard.cli.train;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ public final class AnyModelType {
    *
    * @param varied the keys or options of further hyperparameters that the model type must have
    */
-  public static RunSpec spec(TaskRequest request, Set<String> varied) {
+  public static TrainingSpec spec(TaskRequest request, Set<String> varied) {
     boolean fromScratch =
         Encoder.NONE.equals(request.additional().get(HyperparameterCatalog.ENCODER.key()));
     TaskRequest needed = fromScratch ? request.without(HyperparameterCatalog.ENCODER) : request;

@@ -57,7 +57,7 @@ public final class CloneCommand implements Callable<Integer> {
     if (dataset == null
         || changes.name() != null
         || name == null
-        || RunNames.isGenerated(name, parent.model())) {
+        || parent.asTraining().stream().allMatch(own -> RunNames.isGenerated(name, own.model()))) {
       return client.runs().vary(parent.runId(), changes);
     }
     RunQuery alike = RunQuery.all(MAX_NAMES).with(name.replaceFirst("-\\d+$", ""));

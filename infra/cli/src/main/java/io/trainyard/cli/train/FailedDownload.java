@@ -30,9 +30,8 @@ final class FailedDownload {
         || isEncoderGiven(choice)) {
       return false;
     }
-    Recommendation next = client.datasets().defaults(ended.dataset()).recommended();
-    return next != null
-        && !Encoder.of(next.hyperparameters()).equals(Encoder.of(ended.hyperparameters()));
+    Recommendation next = client.datasets().defaults(ended.training().dataset()).recommended();
+    return next != null && !Encoder.of(next.hyperparameters()).equals(ended.work().encoder());
   }
 
   private static boolean isEncoderGiven(ModelChoice choice) {

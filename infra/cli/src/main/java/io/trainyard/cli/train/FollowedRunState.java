@@ -45,12 +45,12 @@ record FollowedRunState(
   static FollowedRunState of(RunView run) {
     return new FollowedRunState(
         // Each fold trains on a batch in each iteration.
-        run.hyperparameters().batchSize() * run.hyperparameters().folds(),
+        run.training().hyperparameters().batchSize() * run.training().hyperparameters().folds(),
         RunState.QUEUED,
         run.state() == RunState.QUEUED ? run.reason() : "",
         0,
         0,
-        run.hyperparameters().epochs(),
+        run.training().hyperparameters().epochs(),
         0,
         0,
         null,

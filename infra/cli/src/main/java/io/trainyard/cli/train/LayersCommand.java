@@ -14,6 +14,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.NetworkPreview;
@@ -22,6 +23,7 @@ import io.trainyard.contract.run.TaskRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -93,14 +95,19 @@ public final class LayersCommand extends ClusterCommand {
   private NetworkPreview ofRun(TaskRequest given) {
     TrainyardClient client = context.client();
     RunView run = client.runs().find(RunLookup.find(client, subject).runId());
-    Hyperparameters own = run.hyperparameters();
+    if (run.script() != null) {
+      throw new UsageException(
+          "This run is a script. `trainyard show " + run.runId() + "` lists its layers.");
+    }
+    Hyperparameters own = run.training().hyperparameters();
     Map<String, Object> all = new HashMap<>();
-    HyperparameterCatalog.additional().stream()
-        .filter(known -> LayerSettings.applies(known, run.model(), own))
-        .forEach(known -> all.put(known.key(), own.get(known, run.model())));
+    for (HyperparameterDefinition<?> known : HyperparameterCatalog.additional()) {
+      Optional.ofNullable(run.work().setting(known.key()))
+          .ifPresent(value -> all.put(known.key(), value));
+    }
     TaskRequest request =
         new TaskRequest(
-            requireNonNullElse(dataset, requireNonNullElse(run.datasetId(), run.dataset())),
+            requireNonNullElse(dataset, run.training().datasetReference()),
             requireNonNullElse(given.epochs(), own.epochs()),
             requireNonNullElse(given.batchSize(), own.batchSize()),
             requireNonNullElse(given.learningRate(), own.learningRate()),
@@ -110,7 +117,7 @@ public final class LayersCommand extends ClusterCommand {
             null,
             null,
             LayerSettings.merged(all, given.additional()));
-    return client.runs().preview(run.model(), request);
+    return client.runs().preview(run.training().model(), request);
   }
 
   private static boolean endsInMap(NetworkPreview preview) {

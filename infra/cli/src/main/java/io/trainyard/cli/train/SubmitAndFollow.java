@@ -10,7 +10,6 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -104,7 +103,8 @@ final class SubmitAndFollow {
     return run(
         (client, view) -> {
           RunView run = submitter.submit(client, view);
-          LearningRateWarning.print(run.hyperparameters().learningRate(), context.terminal());
+          LearningRateWarning.print(
+              run.training().hyperparameters().learningRate(), context.terminal());
           return run;
         },
         context::client);
@@ -187,7 +187,7 @@ final class SubmitAndFollow {
     try (RunFollower follower =
         new RunFollower(client, run.runId(), progress::show, CONTACT_TIMEOUT)) {
       Optional<RunView> ended = follower.awaitEnd(TICK);
-      boolean hasEncoder = Encoder.of(run.hyperparameters()).isPresent();
+      boolean hasEncoder = run.work().encoder().isPresent();
       boolean warned = false;
       for (int tick = 0; ended.isEmpty(); tick++) {
         if (hasEncoder && tick % TICKS_PER_POLL == 0 && progress.isBeforeTraining()) {
@@ -251,6 +251,6 @@ final class SubmitAndFollow {
   }
 
   private String datasetName(RunView run) {
-    return context.datasetNames(Stream.of(run.dataset())).of(run);
+    return context.datasetNames(Stream.of(run.training().dataset())).of(run);
   }
 }

@@ -7,8 +7,8 @@ import io.trainyard.cli.dataset.DataFileOptions;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ final class TrainOptions {
    * @param file null for a stored dataset
    * @param spec the settings as far as they are known without the dataset
    */
-  record Wanted(@Nullable ModelType model, @Nullable DataFile file, RunSpec spec) {}
+  record Wanted(@Nullable ModelType model, @Nullable DataFile file, TrainingSpec spec) {}
 
   /** Checks all that does not depend on the dataset; an exception says what is wrong. */
   Wanted wanted() {
@@ -81,7 +81,8 @@ final class TrainOptions {
     TrainArguments given = TrainArguments.of(first, second);
     ModelType model = given.model();
     TaskRequest request = request(dataset);
-    RunSpec spec = model == null ? AnyModelType.spec(request, Set.of()) : request.toSpec(model);
+    TrainingSpec spec =
+        model == null ? AnyModelType.spec(request, Set.of()) : request.toSpec(model);
     Path data = given.data();
     if (data == null) {
       reading.requireUnused();

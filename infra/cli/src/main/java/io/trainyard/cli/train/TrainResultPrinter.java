@@ -44,8 +44,8 @@ record TrainResultPrinter(
     TrainingSentences text = new TrainingSentences(Sentences.PLAIN, run);
     sentence("Run " + run.runId() + " " + output.style().state(run.state()) + ".");
     verdict.apply(run, result).print();
-    if (!run.hyperparameters().additional().isEmpty()) {
-      labelled("Also:  " + HyperparameterText.of(run.hyperparameters().additional()));
+    if (!run.training().hyperparameters().additional().isEmpty()) {
+      labelled("Also:  " + HyperparameterText.of(run.training().hyperparameters().additional()));
     }
     if (result.bestEpoch() != null || TrainingSentences.stoppedEarly(run)) {
       sentence("The run " + text.epochs() + ".");

@@ -12,7 +12,6 @@ import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.facts.ComputerSentences;
@@ -85,10 +84,10 @@ final class TrainingTextView implements TrainingView {
     if (choice != null) {
       line(Words.safe(choice.reason()));
     }
-    polled = Encoder.of(run.hyperparameters()).isPresent();
-    folds = run.hyperparameters().folds();
+    polled = run.work().encoder().isPresent();
+    folds = run.training().hyperparameters().folds();
     metric = run.scoreMetric();
-    trees = run.hyperparameters().trees();
+    trees = run.training().hyperparameters().trees();
     Lineage parent = run.parent();
     line(
         "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
@@ -96,12 +95,12 @@ final class TrainingTextView implements TrainingView {
                 terminal.style().bold(run.runId()),
                 ModelNames.PLAIN.of(run),
                 Words.safe(datasetName.apply(run)),
-                TimeText.secondsOf(run.hyperparameters()) > 0
-                    ? "for " + TimeText.in(run.hyperparameters().additional())
-                    : QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
-                run.hyperparameters().batchSize(),
-                QuantityFormat.number(run.hyperparameters().learningRate()),
-                run.hyperparameters().seed(),
+                TimeText.secondsOf(run.training().hyperparameters()) > 0
+                    ? "for " + TimeText.in(run.training().hyperparameters().additional())
+                    : QuantityFormat.count(run.training().hyperparameters().epochs(), "epoch"),
+                run.training().hyperparameters().batchSize(),
+                QuantityFormat.number(run.training().hyperparameters().learningRate()),
+                run.training().hyperparameters().seed(),
                 parent == null ? "" : ", " + RunFacts.parent(parent, Sentences.PLAIN)));
     // The live stream starts with the submission, so it would seem to queue the run again.
     if (run.state() != RunState.STARTING) {

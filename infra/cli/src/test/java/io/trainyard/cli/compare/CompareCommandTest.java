@@ -7,13 +7,13 @@ import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.internal.series.TrainingSeries;
 import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.contract.telemetry.MetricHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,7 +183,9 @@ class CompareCommandTest {
     for (RunView run : runs) {
       String path = "/api/v1/runs/" + run.runId();
       cluster.on(path, run);
-      cluster.on(path + "/metrics", new MetricHistory(run.runId(), 0, points(run.runId()), null));
+      TrainingSeries curves = new TrainingSeries();
+      points(run.runId()).forEach(curves::add);
+      cluster.on(path + "/series", curves.series(10));
     }
   }
 

@@ -81,7 +81,7 @@ final class ModelBenchmark {
     int threads = fastestThreads(like);
     session.notice("Training %s with PyTorch, threads: %d ...".formatted(name, threads));
     long start = session.nanos().getAsLong();
-    PeerRun peerRun = peer.train(plan.export(), model, like.hyperparameters(), threads);
+    PeerRun peerRun = peer.train(plan.export(), model, like.training().hyperparameters(), threads);
     double processSeconds = (session.nanos().getAsLong() - start) / 1e9;
     requireSameSize(like, peerRun);
     return new Turn(trainings, exact.imagesPerSecond(), onNewWorker, peerRun, processSeconds);
@@ -111,7 +111,8 @@ final class ModelBenchmark {
     if (peerThreads == null) {
       session.notice("Finding PyTorch's fastest number of threads for %s ...".formatted(name));
       peerThreads =
-          peer.fastestThreads(plan.export(), model, like.hyperparameters(), plan.threads());
+          peer.fastestThreads(
+              plan.export(), model, like.training().hyperparameters(), plan.threads());
     }
     return peerThreads;
   }

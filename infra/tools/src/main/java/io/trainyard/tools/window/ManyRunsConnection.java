@@ -8,6 +8,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -71,10 +72,6 @@ final class ManyRunsConnection implements ClusterConnection {
         state,
         submitted.plusSeconds(second),
         "changed in second " + second,
-        model,
-        dataset,
-        /* datasetId= */ null,
-        Hyperparameters.defaultsOf(model),
         List.of("batch-" + number % 20),
         /* notes= */ null,
         /* archived= */ false,
@@ -86,21 +83,13 @@ final class ManyRunsConnection implements ClusterConnection {
         submitted,
         submitted.plusSeconds(1),
         submitted.plusSeconds(number % 900),
-        /* saved= */ null,
-        /* steering= */ List.of(),
-        /* progress= */ null,
-        /* result= */ null,
         /* error= */ null,
         /* attempts= */ List.of(),
         /* origin= */ null,
         null,
         null,
         null,
-        null,
-        null,
-        null,
-        null,
-        null);
+        TrainingWork.of(model, dataset, Hyperparameters.defaultsOf(model)));
   }
 
   @Override

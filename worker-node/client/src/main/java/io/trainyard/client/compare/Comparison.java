@@ -70,10 +70,7 @@ public record Comparison(
     for (String id : ids) {
       RunView view = runs.find(id);
       views.add(view);
-      outcomes.add(
-          view.script() == null
-              ? Outcome.of(view, runs.metrics(id, METRIC_POINTS).metrics())
-              : Outcome.ofScript(view, runs.scripts().series(id, METRIC_POINTS)));
+      outcomes.add(Outcome.of(view, runs.series(id, METRIC_POINTS)));
     }
     return new Comparison(outcomes, Setting.differing(views, models), rank(views), latest(views));
   }

@@ -5,15 +5,14 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.contract.script.ScriptSeries;
-import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,83 +49,39 @@ public record Outcome(
     @Nullable Estimate estimate,
     @Nullable LabelKind predict) {
 
-  /**
-   * Summarises a run.
-   *
-   * @param points the run's metrics that count, in order
-   */
-  public static Outcome of(RunView run, List<Metric> points) {
-    List<Metric.Iteration> batches =
-        points.stream()
-            .filter(Metric.Iteration.class::isInstance)
-            .map(Metric.Iteration.class::cast)
-            .toList();
-    List<Metric.Epoch> epochs =
-        points.stream()
-            .filter(Metric.Epoch.class::isInstance)
-            .map(Metric.Epoch.class::cast)
-            .toList();
+  /** Summarises a training or a script. */
+  public static Outcome of(RunView run, RunSeries series) {
     RunResult result = run.result();
+    // The scale of a score that a script logs under the same name is unknown.
+    Optional<RunSeries> scores = run.asTraining().map(training -> series);
     return new Outcome(
         run.runId(),
         run.name(),
         run.state(),
-        Curve.ofLoss(batches.stream().map(Metric.Iteration::loss).toList()),
-        Curve.ofLoss(
-            epochs.stream().map(Metric.Epoch::validationLoss).filter(Objects::nonNull).toList()),
-        curve(ScoreMetric.ACCURACY, epochs),
+        curve(ScoreMetric.LOSS, series.curve(series.loss())),
+        curve(ScoreMetric.LOSS, series.curve(series.validationLoss())),
+        curve(
+            ScoreMetric.ACCURACY, scores.flatMap(all -> all.curve(RunSeries.VALIDATION_ACCURACY))),
         Score.accuracyOf(run.testScore()),
         result == null ? null : result.testLoss(),
-        speed(result, batches),
+        speed(result, series),
         seconds(run),
         EarlyStopping.epochOf(run),
-        curve(ScoreMetric.ERROR, epochs),
+        curve(ScoreMetric.ERROR, scores.flatMap(all -> all.curve(RunSeries.VALIDATION_ERROR))),
         Score.errorOf(run.testScore()),
         result == null ? null : result.withEstimate().estimate(),
-        run.predict());
+        run.asTraining().map(TrainingWork::predict).orElse(null));
   }
 
-  /** A script has only the losses that the master recognises. */
-  static Outcome ofScript(RunView run, ScriptSeries series) {
-    return new Outcome(
-        run.runId(),
-        run.name(),
-        run.state(),
-        loss(series, series.loss()),
-        loss(series, series.validationLoss()),
-        null,
-        null,
-        null,
-        null,
-        seconds(run),
-        null,
-        null,
-        null,
-        null,
-        null);
+  private static @Nullable Curve curve(ScoreMetric metric, Optional<RunSeries.Curve> named) {
+    return named.map(curve -> Curve.of(metric, curve.values())).orElse(null);
   }
 
-  private static @Nullable Curve loss(ScriptSeries series, @Nullable String name) {
-    return series.curve(name).map(curve -> Curve.ofLoss(curve.values())).orElse(null);
-  }
-
-  private static @Nullable Curve curve(ScoreMetric metric, List<Metric.Epoch> epochs) {
-    return Curve.of(
-        metric,
-        epochs.stream()
-            .map(Metric.Epoch::validationScore)
-            .filter(Objects::nonNull)
-            .filter(score -> score.metric() == metric)
-            .map(Score::value)
-            .toList());
-  }
-
-  private static @Nullable Double speed(
-      @Nullable RunResult result, List<Metric.Iteration> batches) {
+  private static @Nullable Double speed(@Nullable RunResult result, RunSeries series) {
     if (result != null) {
       return result.imagesPerSecond();
     }
-    return batches.isEmpty() ? null : batches.get(batches.size() - 1).imagesPerSecond();
+    return series.curve(RunSeries.SPEED).map(RunSeries.Curve::last).orElse(null);
   }
 
   private static @Nullable Double seconds(RunView run) {

@@ -1,22 +1,16 @@
 package io.trainyard.client.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.trainyard.contract.internal.facts.ScriptFacts;
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
-import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.Steering;
-import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.run.TrainingWork;
 import java.math.BigDecimal;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -71,16 +65,19 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     }
 
     String of(RunView run) {
-      if (run.script() != null && this != MODEL && this != DATASET) {
-        return "-";
-      }
       return switch (this) {
-        case MODEL -> run.labelKind().hasBoxes() ? ModelNames.PLAIN.of(run) : run.modelName();
-        case DATASET -> dataset(run);
-        case EPOCHS -> Integer.toString(run.hyperparameters().epochs());
-        case BATCH_SIZE -> Integer.toString(run.hyperparameters().batchSize());
-        case LEARNING_RATE -> plain(run.hyperparameters().learningRate());
-        case SEED -> Long.toString(run.hyperparameters().seed());
+        case MODEL ->
+            run.asTraining().filter(training -> training.labelKind().hasBoxes()).isPresent()
+                ? ModelNames.PLAIN.of(run)
+                : run.work().modelName();
+        case DATASET -> run.asTraining().map(Setting::dataset).orElse(NONE);
+        case EPOCHS -> value(HyperparameterCatalog.EPOCHS.key(), run);
+        case BATCH_SIZE -> value(HyperparameterCatalog.BATCH_SIZE.key(), run);
+        case LEARNING_RATE ->
+            run.asTraining()
+                .map(training -> plain(training.hyperparameters().learningRate()))
+                .orElse(NONE);
+        case SEED -> value(HyperparameterCatalog.SEED.key(), run);
         case HYPERPARAMETER -> throw new IllegalStateException("there are several");
         case STEERED -> steered(run);
         case PARENT -> run.parent() == null ? NONE : run.parent().runId();
@@ -93,7 +90,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
         .flatMap(
             key ->
                 switch (key) {
-                  case HYPERPARAMETER -> Stream.concat(additional(runs), ofScripts(runs));
+                  case HYPERPARAMETER -> otherNames(runs).map(name -> named(name, runs));
                   case MODEL ->
                       Stream.of(new Setting(key, null, runs.stream().map(models).toList()));
                   case DATASET -> Stream.of(new Setting(key, null, datasets(runs)));
@@ -103,49 +100,41 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
         .toList();
   }
 
-  /** The hyperparameters that at least one run has changed from the model type's default. */
-  private static Stream<Setting> additional(List<RunView> runs) {
-    return HyperparameterCatalog.additional().stream()
-        .filter(
-            known ->
-                runs.stream()
-                    .anyMatch(run -> run.hyperparameters().additional().containsKey(known.key())))
-        .map(
-            known ->
-                new Setting(
-                    Key.HYPERPARAMETER,
-                    known.key(),
-                    runs.stream().map(run -> value(known, run)).toList()));
+  /**
+   * The hyperparameters that a run has changed from their defaults, then the settings of scripts.
+   */
+  private static Stream<String> otherNames(List<RunView> runs) {
+    Set<String> changed =
+        runs.stream()
+            .flatMap(run -> run.asTraining().stream())
+            .flatMap(training -> training.hyperparameters().additional().keySet().stream())
+            .collect(Collectors.toSet());
+    return Stream.concat(
+        HyperparameterCatalog.additional().stream()
+            .map(HyperparameterDefinition::key)
+            .filter(changed::contains),
+        runs.stream()
+            .flatMap(run -> run.work().settingNames().stream())
+            .distinct()
+            .filter(name -> HyperparameterCatalog.find(name).isEmpty()));
   }
 
-  private static Stream<Setting> ofScripts(List<RunView> runs) {
-    List<Map<String, String>> all =
-        runs.stream().map(RunView::script).map(Setting::ofScript).toList();
-    return all.stream()
-        .flatMap(settings -> settings.keySet().stream())
-        .distinct()
-        .map(
-            name ->
-                new Setting(
-                    Key.HYPERPARAMETER,
-                    name,
-                    all.stream().map(settings -> settings.getOrDefault(name, NONE)).toList()));
+  private static Setting named(String name, List<RunView> runs) {
+    return new Setting(
+        Key.HYPERPARAMETER, name, runs.stream().map(run -> value(name, run)).toList());
   }
 
-  private static Map<String, String> ofScript(@Nullable ScriptView script) {
-    Map<String, String> settings = new LinkedHashMap<>();
-    if (script != null) {
-      settings.put("command", new ScriptFacts(script, Sentences.PLAIN).command());
-      settings.put("commit", Objects.requireNonNullElse(script.spec().commit(), NONE));
-      script.config().forEach((name, value) -> settings.put("config." + name, value));
-    }
-    return settings;
+  private static String value(String name, RunView run) {
+    Object value = run.work().setting(name);
+    return value == null
+        ? NONE
+        : HyperparameterCatalog.find(name)
+            .map(known -> text(known, run.training()))
+            .orElseGet(value::toString);
   }
 
-  private static <T> String value(HyperparameterDefinition<T> known, RunView run) {
-    return run.script() == null && LayerSettings.applies(known, run.model(), run.hyperparameters())
-        ? known.type().toText(run.hyperparameters().get(known, run.model()))
-        : NONE;
+  private static <T> String text(HyperparameterDefinition<T> known, TrainingWork training) {
+    return known.type().toText(training.hyperparameters().get(known, training.model()));
   }
 
   /**
@@ -155,18 +144,20 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
   private static List<String> datasets(List<RunView> runs) {
     if (runs.stream().map(RunView::datasetId).distinct().count() == 1
         && runs.get(0).datasetId() != null) {
-      return runs.stream().map(run -> runs.get(0).dataset()).toList();
+      return runs.stream().map(run -> runs.get(0).training().dataset()).toList();
     }
     boolean known = runs.stream().allMatch(run -> run.datasetId() != null);
     return runs.stream()
-        .map(run -> run.script() != null ? NONE : known ? dataset(run) : run.dataset())
+        .map(
+            run ->
+                run.asTraining().map(known ? Setting::dataset : TrainingWork::dataset).orElse(NONE))
         .toList();
   }
 
   /** Includes the id, because a name can stand for different datasets at different times. */
-  private static String dataset(RunView run) {
-    String id = run.datasetId();
-    return id == null ? run.dataset() : run.dataset() + " (" + id.substring(0, 8) + ")";
+  private static String dataset(TrainingWork training) {
+    String id = training.datasetId();
+    return id == null ? training.dataset() : training.dataset() + " (" + id.substring(0, 8) + ")";
   }
 
   private static String steered(RunView run) {

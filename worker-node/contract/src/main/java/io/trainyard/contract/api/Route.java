@@ -78,7 +78,7 @@ public enum Route {
   SCRIPT_ARCHIVE("GET", "/api/v1/scripts/archives/{archive}", MEMBER, MASTER),
   SCRIPT_BATCHES("POST", "/api/v1/runs/{run}/batches", OWNER, MASTER),
   SCRIPT_END("POST", "/api/v1/runs/{run}/end", OWNER, MASTER),
-  SCRIPT_SERIES("GET", "/api/v1/runs/{run}/series", VIEWER, MASTER),
+  RUN_SERIES("GET", "/api/v1/runs/{run}/series", VIEWER, MASTER),
   SCRIPT_FILE("GET", "/api/v1/runs/{run}/file", VIEWER, MASTER),
   SCRIPT_FILE_STORE("PUT", "/api/v1/runs/{run}/file", OWNER, MASTER, storing()),
   SEARCHES("GET", "/api/v1/searches", VIEWER, MASTER),

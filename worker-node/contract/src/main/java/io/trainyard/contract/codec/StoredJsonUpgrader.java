@@ -29,9 +29,9 @@ final class StoredJsonUpgrader extends BeanDeserializerModifier {
       Map.of(
           "io.trainyard.contract.run.Hyperparameters",
           StoredJsonUpgrader::renameSettings,
-          "io.trainyard.contract.run.RunSpec",
+          "io.trainyard.contract.run.TrainingSpec",
           StoredJsonUpgrader::joinLabelFields,
-          "io.trainyard.contract.run.RunView",
+          "io.trainyard.contract.run.TrainingWork",
           StoredJsonUpgrader::joinLabelFields);
 
   /** Up to 0.7.0, some values of these settings had a field of their own. */

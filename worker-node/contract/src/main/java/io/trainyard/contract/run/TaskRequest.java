@@ -94,17 +94,17 @@ public record TaskRequest(
    * Fills in the defaults of the model type, which suit MNIST. Throws a problem that names an
    * invalid field.
    */
-  public RunSpec toSpec(ModelType model) {
+  public TrainingSpec toSpec(ModelType model) {
     return toSpec(model, Hyperparameters.defaultsOf(model));
   }
 
   /** Like {@link #toSpec(ModelType)}, with the defaults for this dataset. */
-  public RunSpec toSpec(ModelType model, DatasetView known) {
+  public TrainingSpec toSpec(ModelType model, DatasetView known) {
     return toSpec(model, Hyperparameters.defaultsOf(model, known));
   }
 
   /** Like {@link #toSpec(ModelType)}, with these defaults. */
-  public RunSpec toSpec(ModelType model, Hyperparameters defaults) {
+  public TrainingSpec toSpec(ModelType model, Hyperparameters defaults) {
     Hyperparameters settings =
         new Hyperparameters(
             epochs == null ? defaults.epochs() : epochs,
@@ -119,7 +119,7 @@ public record TaskRequest(
       RunFieldLimits.priority(priority);
     }
     checkWorkers(settings.batchSize());
-    return RunSpec.of(
+    return TrainingSpec.of(
         model,
         wanted,
         settings,

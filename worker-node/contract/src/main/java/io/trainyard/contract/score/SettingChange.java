@@ -1,7 +1,6 @@
 package io.trainyard.contract.score;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -9,6 +8,7 @@ import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.TrainingWork;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +31,8 @@ public record SettingChange(String key, String before, String after) {
     Map<String, String> after = settingsOf(later);
     if (later.parent() != null && later.parent().kind() == Lineage.Kind.CONTINUE) {
       // The earlier run may have stopped before its planned end.
-      before.put(HyperparameterCatalog.EPOCHS.key(), String.valueOf(earlier.begunEpochs()));
+      before.put(
+          HyperparameterCatalog.EPOCHS.key(), String.valueOf(earlier.training().begunEpochs()));
     }
     if (isTimed(earlier) && isTimed(later) && later.steering().isEmpty()) {
       // Their epochs differ by chance, or follow from another change.
@@ -56,8 +57,8 @@ public record SettingChange(String key, String before, String after) {
     String epochs = HyperparameterCatalog.EPOCHS.key();
     if (remedy.action().equals(Remedy.CONTINUE)
         && remedy.request().get(epochs) instanceof Number more) {
-      before.put(epochs, String.valueOf(run.begunEpochs()));
-      after.put(epochs, String.valueOf(run.begunEpochs() + more.longValue()));
+      before.put(epochs, String.valueOf(run.training().begunEpochs()));
+      after.put(epochs, String.valueOf(run.training().begunEpochs() + more.longValue()));
     }
     return differences(before, after);
   }
@@ -72,18 +73,16 @@ public record SettingChange(String key, String before, String after) {
 
   private static Map<String, String> settingsOf(RunView run) {
     Map<String, String> values = new LinkedHashMap<>();
-    values.put("model", run.model().name());
-    values.put("dataset", run.dataset());
+    values.put("model", run.work().modelName());
+    run.asTraining().ifPresent(training -> values.put("dataset", training.dataset()));
     // Only an MLP has this hyperparameter, but any run can get an encoder in its place.
     values.put(HyperparameterCatalog.ENCODER.key(), Encoder.NONE);
-    for (HyperparameterDefinition<?> setting : HyperparameterCatalog.all()) {
-      if (LayerSettings.applies(setting, run.model(), run.hyperparameters())) {
-        values.put(setting.key(), text(run.hyperparameters().get(setting, run.model())));
-      }
+    for (String name : run.work().settingNames()) {
+      values.put(name, text(Objects.requireNonNull(run.work().setting(name))));
     }
-    if (isTimed(run) && run.state().isTerminal() && run.begunEpochs() > 0) {
+    if (isTimed(run) && run.state().isTerminal() && run.training().begunEpochs() > 0) {
       // With a time budget, the hyperparameter is only the expectation at the submission.
-      values.put(HyperparameterCatalog.EPOCHS.key(), String.valueOf(run.begunEpochs()));
+      values.put(HyperparameterCatalog.EPOCHS.key(), String.valueOf(run.training().begunEpochs()));
     }
     for (Steering steered : run.steering()) {
       HyperparameterDefinition<?> setting =
@@ -91,7 +90,8 @@ public record SettingChange(String key, String before, String after) {
               ? HyperparameterCatalog.LEARNING_RATE
               : HyperparameterCatalog.EPOCHS;
       if (steered.applied()) {
-        double value = steered.key() == SteerKey.STOP ? run.begunEpochs() : steered.value();
+        double value =
+            steered.key() == SteerKey.STOP ? run.training().begunEpochs() : steered.value();
         values.put(setting.key(), text(value));
       }
     }
@@ -99,7 +99,8 @@ public record SettingChange(String key, String before, String after) {
   }
 
   private static boolean isTimed(RunView run) {
-    return TimeText.secondsOf(run.hyperparameters()) > 0;
+    return run.work() instanceof TrainingWork training
+        && TimeText.secondsOf(training.hyperparameters()) > 0;
   }
 
   private static String text(Object value) {

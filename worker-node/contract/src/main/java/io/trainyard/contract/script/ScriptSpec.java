@@ -5,6 +5,8 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.script.Secrets;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ public record ScriptSpec(
     @Nullable ScriptJob job) {
   private static final int MAX_COMMAND_LENGTH = 16_000;
   private static final int MAX_TITLE_LENGTH = 60;
+  private static final Pattern PLAIN_WORD = Pattern.compile("[^\\s\"']+");
 
   public ScriptSpec {
     ScriptLimits.require(
@@ -61,5 +64,13 @@ public record ScriptSpec(
         Words.printable(
             file.substring(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1));
     return name.isBlank() || name.length() > MAX_TITLE_LENGTH ? "script" : name;
+  }
+
+  /** The command as one line. Quotes only show where an argument ends, because shells differ. */
+  public String commandLine() {
+    return command.stream()
+        .map(word -> PLAIN_WORD.matcher(word).matches() ? word : '"' + word + '"')
+        .map(Words::safe)
+        .collect(Collectors.joining(" "));
   }
 }

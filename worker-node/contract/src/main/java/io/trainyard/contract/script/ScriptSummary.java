@@ -1,7 +1,10 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,5 +28,15 @@ public record ScriptSummary(
   public ScriptSummary {
     latest = Collections.unmodifiableMap(new LinkedHashMap<>(latest));
     findings = List.copyOf(findings);
+  }
+
+  /** What lists sort a script by: its validation accuracy, or else its loss; null without both. */
+  public @Nullable Score score() {
+    Double accuracy = latest.get(LoggedNames.validationAccuracy(latest.keySet()));
+    Double lastLoss = latest.get(loss);
+    if (accuracy != null && Double.isFinite(accuracy)) {
+      return ScoreMetric.ACCURACY.of(accuracy > 1 ? accuracy / 100 : accuracy);
+    }
+    return lastLoss == null ? null : ScoreMetric.LOSS.of(lastLoss);
   }
 }

@@ -2,7 +2,7 @@ package io.trainyard.contract.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  *     the default run to become the winner; null if the search trains neither of the two
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record SearchFinal(RunSpec defaultRun, @Nullable List<String> additions) {
+public record SearchFinal(TrainingSpec defaultRun, @Nullable List<String> additions) {
   /** The settings of the best trial, trained as the default run is. */
-  public RunSpec winner(Hyperparameters best) {
+  public TrainingSpec winner(Hyperparameters best) {
     Map<String, Object> all = new HashMap<>(best.additional());
     Map<String, Object> usual = new HashMap<>(defaultRun.hyperparameters().additional());
     usual.keySet().retainAll(additions == null ? List.of() : additions);
     all.putAll(usual);
     var settings =
         new Hyperparameters(best.epochs(), best.batchSize(), best.learningRate(), best.seed(), all);
-    return RunSpec.of(defaultRun.model(), defaultRun.dataset(), settings, null, List.of())
+    return TrainingSpec.of(defaultRun.model(), defaultRun.dataset(), settings, null, List.of())
         .derivedFrom(defaultRun)
         .withPredict(defaultRun.predict());
   }

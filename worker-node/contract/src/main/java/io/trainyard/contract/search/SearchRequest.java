@@ -10,8 +10,8 @@ import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -94,7 +94,7 @@ public record SearchRequest(
    *
    * @param single the settings that a single run would get from {@link #common}
    */
-  public SearchSpec toSpec(RunSpec single, @Nullable String datasetId) {
+  public SearchSpec toSpec(TrainingSpec single, @Nullable String datasetId) {
     SearchMethod chosen = method == null ? SearchMethod.ASHA : method;
     SearchSpace parsed = SearchSpace.parse(space, single.model());
     checkMethod(chosen, parsed);
@@ -120,7 +120,7 @@ public record SearchRequest(
     return toSpec(null).highestLearningRate();
   }
 
-  private static RunSpec commonSettings(TaskRequest common, RunSpec spec) {
+  private static TrainingSpec commonSettings(TaskRequest common, TrainingSpec spec) {
     Hyperparameters settings = spec.hyperparameters();
     int epochs = Math.max(settings.epochs(), MIN_DEFAULT_EPOCHS);
     return spec.withHyperparameters(

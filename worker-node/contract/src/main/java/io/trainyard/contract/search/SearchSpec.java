@@ -2,7 +2,7 @@ package io.trainyard.contract.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,7 +25,7 @@ public record SearchSpec(
     Map<String, String> space,
     int runs,
     @Nullable Integer minutes,
-    RunSpec run,
+    TrainingSpec run,
     @Nullable String datasetId,
     int priority) {
   public SearchSpec {

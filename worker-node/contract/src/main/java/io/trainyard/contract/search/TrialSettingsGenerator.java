@@ -3,8 +3,8 @@ package io.trainyard.contract.search;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -74,8 +74,8 @@ public final class TrialSettingsGenerator {
    * @param number 1 for the first trial
    * @param values one element of {@link #all}
    */
-  public static RunSpec run(SearchSpec search, int number, Map<String, Object> values) {
-    RunSpec common = search.run();
+  public static TrainingSpec run(SearchSpec search, int number, Map<String, Object> values) {
+    TrainingSpec common = search.run();
     Hyperparameters base = common.hyperparameters();
     Map<String, Object> additional = LayerSettings.merged(base.additional(), values);
     Long epochs = (Long) additional.remove(HyperparameterCatalog.EPOCHS.key());

@@ -44,7 +44,7 @@ class StoredJsonUpgraderTest {
     ObjectNode view = (ObjectNode) Json.tree(Golden.answer(Route.RUN).orElseThrow());
     byte[] stored = Json.bytes(view.put(flag, true));
 
-    assertThat(Json.read(stored, RunView.class).labelKind()).isEqualTo(kind);
-    assertThat(Json.read(stored, RunSpec.class).label()).isEqualTo(kind);
+    assertThat(Json.read(stored, RunView.class).training().labelKind()).isEqualTo(kind);
+    assertThat(Json.read(stored, RunSpec.class).training().label()).isEqualTo(kind);
   }
 }

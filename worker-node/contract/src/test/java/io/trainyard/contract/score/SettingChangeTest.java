@@ -78,11 +78,11 @@ class SettingChangeTest {
 
     assertThat(between(first, run(json -> json.put("dataset", "new")))).isEmpty();
     assertThat(between(first, run(json -> json.put("dataset", "new").put("datasetId", "2"))))
-        .containsExactly(new SettingChange("dataset", first.dataset(), "new"));
+        .containsExactly(new SettingChange("dataset", first.training().dataset(), "new"));
   }
 
   private static List<SettingChange> between(RunView earlier, RunView later) {
-    return SettingChange.between(earlier, later, RunView::dataset);
+    return SettingChange.between(earlier, later, run -> run.training().dataset());
   }
 
   /** An MLP that has stopped after 12 of 50 epochs. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -121,7 +121,7 @@ class SearchRequestTest {
                 + "n".repeat(80)
                 + "','batchSize':64,'shift':0.1,'tags':['t']}}");
 
-    RunSpec run =
+    TrainingSpec run =
         TrialSettingsGenerator.run(spec, 3, Map.of("epochs", 4L, "units", List.of(512, 256)));
 
     assertThat(run.hyperparameters().epochs()).isEqualTo(4);

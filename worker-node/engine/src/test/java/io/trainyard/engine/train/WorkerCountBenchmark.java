@@ -3,8 +3,8 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class WorkerCountBenchmark {
       int workers = Integer.parseInt(count);
       double[] scores = new double[Integer.getInteger("seeds", 3)];
       for (int i = 0; i < scores.length; i++) {
-        RunSpec run = request.withSeed(i + 1L).withWorkers(workers).toSpec(model);
+        TrainingSpec run = request.withSeed(i + 1L).withWorkers(workers).toSpec(model);
         scores[i] = testScore(model, data, run.hyperparameters(), workers);
       }
       print(workers, scores);

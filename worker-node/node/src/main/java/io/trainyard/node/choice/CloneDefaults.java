@@ -18,8 +18,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  * @param recorded the keys that were given for the parent; null if they are unknown
  */
 public record CloneDefaults(
-    RunSettings defaults, RunSpec parent, @Nullable List<String> recorded, CloneRequest changes) {
+    RunSettings defaults,
+    TrainingSpec parent,
+    @Nullable List<String> recorded,
+    CloneRequest changes) {
 
   /** The learning rate follows the optimizer, and the batch size follows the resolution. */
   private static final List<String> OF_STEPS = List.of(OPTIMIZER.key(), "resolution");
@@ -47,7 +50,7 @@ public record CloneDefaults(
   public record Choice(
       Hyperparameters settings, @Nullable List<String> given, List<CodedReason> notes) {
     /** The time of the changes may be a word, or may not apply, and it decides the epochs. */
-    public RunSpec withItsTime(RunSpec clone) {
+    public TrainingSpec withItsTime(TrainingSpec clone) {
       Hyperparameters untimed = clone.hyperparameters().without(TIME).withEpochs(settings.epochs());
       return clone.withHyperparameters(
           TimeText.secondsOf(settings) == 0
@@ -66,7 +69,7 @@ public record CloneDefaults(
       TaskRequest inherited,
       Supplier<Optional<TrainingData>> before,
       Supplier<Optional<TrainingData>> after) {
-    RunSpec kept = inherited.toSpec(changes.modelOr(parent.model()));
+    TrainingSpec kept = inherited.toSpec(changes.modelOr(parent.model()));
     boolean otherData = changes.dataset() != null && !isAlike(before.get(), after.get(), kept);
     boolean otherSteps =
         kept.model() != parent.model()
@@ -74,7 +77,7 @@ public record CloneDefaults(
             || needsAnotherPlan(kept, after);
     Optional<TrainingData> data = otherData || otherSteps ? after.get() : Optional.empty();
     List<String> given = recorded == null ? null : givenFor(kept, recorded, data);
-    RunSpec clone = kept;
+    TrainingSpec clone = kept;
     if (data.isPresent()) {
       given = given == null ? givenFor(kept, inferred(before.get()), data) : given;
       clone = new FreshSettings(defaults, data.get()).asSubmitted(kept, given);
@@ -99,7 +102,7 @@ public record CloneDefaults(
   }
 
   /** A run with a time has warmed up for a fraction of it, however many epochs it has trained. */
-  private RunSpec withSameWarmupFraction(RunSpec kept) {
+  private TrainingSpec withSameWarmupFraction(TrainingSpec kept) {
     Hyperparameters timed = parent.hyperparameters();
     if (TimeText.secondsOf(timed) == 0
         || changes.epochs() == null
@@ -115,7 +118,7 @@ public record CloneDefaults(
   }
 
   /** Returns whether the network and the epochs must be fitted to the clone's time. */
-  private boolean needsAnotherPlan(RunSpec kept, Supplier<Optional<TrainingData>> after) {
+  private boolean needsAnotherPlan(TrainingSpec kept, Supplier<Optional<TrainingData>> after) {
     List<String> changed = GivenKeys.differing(kept, parent);
     return changes.additional().containsKey(TIME.key())
         || (TimeText.secondsOf(kept.hyperparameters()) > 0
@@ -128,7 +131,7 @@ public record CloneDefaults(
    * does. The exception is a version whose classes no longer allow mirroring.
    */
   private static boolean isAlike(
-      Optional<TrainingData> before, Optional<TrainingData> after, RunSpec kept) {
+      Optional<TrainingData> before, Optional<TrainingData> after, TrainingSpec kept) {
     if (before.isEmpty() || after.isEmpty()) {
       return false;
     }
@@ -148,7 +151,8 @@ public record CloneDefaults(
   }
 
   /** Leaves out what the clone cannot inherit, such as label smoothing for a number. */
-  private List<String> givenFor(RunSpec kept, List<String> ofParent, Optional<TrainingData> data) {
+  private List<String> givenFor(
+      TrainingSpec kept, List<String> ofParent, Optional<TrainingData> data) {
     List<String> keys = new ArrayList<>(ofParent);
     keys.removeAll(GivenKeys.differing(kept, parent));
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
@@ -172,7 +176,7 @@ public record CloneDefaults(
             || !TimeText.in(changes.additional()).equals(TimeText.STANDARD));
   }
 
-  private static List<CodedReason> differences(RunSpec kept, RunSpec clone) {
+  private static List<CodedReason> differences(TrainingSpec kept, TrainingSpec clone) {
     List<Object> values = new ArrayList<>();
     for (String key : GivenKeys.differing(clone, kept)) {
       values.add(key);
@@ -188,12 +192,12 @@ public record CloneDefaults(
     return notes;
   }
 
-  private boolean inherits(HyperparameterDefinition<?> setting, RunSpec clone) {
+  private boolean inherits(HyperparameterDefinition<?> setting, TrainingSpec clone) {
     return !changes.additional().containsKey(setting.key())
         && !GivenKeys.differing(clone, parent).contains(setting.key());
   }
 
-  private static boolean mirrors(RunSpec run) {
+  private static boolean mirrors(TrainingSpec run) {
     return run.hyperparameters().get(MIRROR, run.model());
   }
 

@@ -12,7 +12,7 @@ import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class DatasetCompatibility {
   private DatasetCompatibility() {}
 
   /** Throws UNSUPPORTED_SHAPE with the reason, or INVALID_HYPERPARAMETER with the field. */
-  public static void check(RunSpec spec, TrainingData data) {
+  public static void check(TrainingSpec spec, TrainingData data) {
     DatasetView dataset = data.view();
     data.kind()
         .requiredEncoder()
@@ -61,7 +61,7 @@ public final class DatasetCompatibility {
   }
 
   /** Another model type is refused with its shape. */
-  private static void checkDetector(RunSpec spec, Encoder required, LabelType label) {
+  private static void checkDetector(TrainingSpec spec, Encoder required, LabelType label) {
     if (spec.model() == ModelType.MLP
         && !Encoder.of(spec.hyperparameters()).equals(Optional.of(required))) {
       throw unsuitable(ReasonCode.SETTING_NOT_WITH_BOXES, HyperparameterCatalog.ENCODER.key());
@@ -70,7 +70,7 @@ public final class DatasetCompatibility {
     }
   }
 
-  private static void checkLabel(RunSpec spec, LabelType label) {
+  private static void checkLabel(TrainingSpec spec, LabelType label) {
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
       Optional<ReasonCode> obstacle = setting.obstacleWith(label.kind());
       if (obstacle.isPresent() && isChosen(spec, setting)) {
@@ -98,7 +98,7 @@ public final class DatasetCompatibility {
         fitting.isEmpty() ? "Train without an encoder" : "Use " + Words.all(fitting, "or"));
   }
 
-  private static void checkValidation(RunSpec spec, DatasetView dataset) {
+  private static void checkValidation(TrainingSpec spec, DatasetView dataset) {
     if (dataset.validationItems() > 0 || spec.hyperparameters().folds() > 1) {
       return;
     }
@@ -110,7 +110,7 @@ public final class DatasetCompatibility {
     }
   }
 
-  private static void checkAugmentation(RunSpec spec, TrainingData data) {
+  private static void checkAugmentation(TrainingSpec spec, TrainingData data) {
     boolean pictures = data.kind().canAugment(data.shape());
     if (pictures && Encoder.of(spec.hyperparameters()).isEmpty()) {
       return;
@@ -129,7 +129,7 @@ public final class DatasetCompatibility {
   }
 
   /** Returns whether the run has another value than the default. */
-  static <T> boolean isChosen(RunSpec spec, HyperparameterDefinition<T> hyperparameter) {
+  static <T> boolean isChosen(TrainingSpec spec, HyperparameterDefinition<T> hyperparameter) {
     return hyperparameter
         .defaultOf(spec.model())
         .filter(usual -> !usual.equals(spec.hyperparameters().get(hyperparameter, spec.model())))
@@ -141,7 +141,7 @@ public final class DatasetCompatibility {
         ErrorCode.INVALID_HYPERPARAMETER, key, CodedReason.of(reason, key), details);
   }
 
-  private static void checkShape(RunSpec spec, TrainingData data) {
+  private static void checkShape(TrainingSpec spec, TrainingData data) {
     try {
       data.checkTrainable(spec.model(), spec.hyperparameters());
     } catch (UnsupportedShapeException e) {

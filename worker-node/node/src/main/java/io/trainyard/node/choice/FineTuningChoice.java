@@ -12,8 +12,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.assessment.PairedComparison;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.tuning.TunableEncoder;
@@ -39,7 +39,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
     return Stream.of(Encoder.values()).filter(Encoder::isTunable);
   }
 
-  RunSpec complete(TaskRequest request, GivenSettings given) {
+  TrainingSpec complete(TaskRequest request, GivenSettings given) {
     Encoder encoder =
         given
             .encoder()
@@ -57,7 +57,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
                     ModelChoice.of(List.of(new ModelChooser(data, cluster).encodingTime(encoder))),
                     null),
                 given);
-    RunSpec spec = request.toSpec(ModelType.MLP, chosen.hyperparameters());
+    TrainingSpec spec = request.toSpec(ModelType.MLP, chosen.hyperparameters());
     return spec.withChoice(chosen.because(cost(spec.hyperparameters())).choice());
   }
 
@@ -83,7 +83,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
   }
 
   /** Throws INVALID_HYPERPARAMETER if the run is to fine-tune, and cannot. */
-  static void check(RunSpec spec, TrainingData data) {
+  static void check(TrainingSpec spec, TrainingData data) {
     if (!spec.hyperparameters().fineTunes()) {
       return;
     }

@@ -4,7 +4,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.helper.WorkerLimit;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ public final class FixedWorkersWarning {
 
   private FixedWorkersWarning() {}
 
-  public static Optional<CodedReason> of(RunSpec run, TrainingData data) {
+  public static Optional<CodedReason> of(TrainingSpec run, TrainingData data) {
     Hyperparameters settings = run.hyperparameters();
     Integer workers = run.workers();
     // Folds are divided among the workers, and give the same model on any number of them.

@@ -12,7 +12,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.folds.FoldTrainer;
@@ -84,7 +84,7 @@ public record FoldChoice(TrainingData data) {
   }
 
   /** Throws INVALID_HYPERPARAMETER if the dataset or the workers cannot have the run's folds. */
-  void check(RunSpec spec) {
+  void check(TrainingSpec spec) {
     int folds = spec.hyperparameters().folds();
     if (folds == 1) {
       return;

@@ -22,8 +22,8 @@ import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,7 +48,7 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
           .collect(Collectors.toUnmodifiableSet());
 
   /** Keeps the method, the seed and the given settings of a run, and chooses the others. */
-  RunSpec complete(RunSpec run, List<String> given) {
+  TrainingSpec complete(TrainingSpec run, List<String> given) {
     Hyperparameters own = run.hyperparameters();
     Map<String, Object> values = GivenKeys.valuesOf(run);
     values
@@ -68,7 +68,7 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
       // Only the automatic choice adds trees and expected values.
       values.putIfAbsent(ENCODER.key(), Encoder.NONE);
       TaskRequest open = request.withAdditional(values);
-      RunSpec chosen = defaults.complete(null, open, GivenSettings.of(open), data);
+      TrainingSpec chosen = defaults.complete(null, open, GivenSettings.of(open), data);
       if (chosen.model() == run.model()
           && Encoder.of(chosen.hyperparameters()).equals(Encoder.of(own))) {
         return chosen;
@@ -78,18 +78,18 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
   }
 
   /** Also adds epochs for the free computers. The choice of the result has that, and its notes. */
-  RunSpec asSubmitted(RunSpec run, List<String> given) {
+  TrainingSpec asSubmitted(TrainingSpec run, List<String> given) {
     Map<String, Object> values = GivenKeys.valuesOf(run);
     values.keySet().retainAll(given);
-    RunSpec chosen = complete(run, given);
-    RunSpec fresh =
+    TrainingSpec chosen = complete(run, given);
+    TrainingSpec fresh =
         SettingNote.replaceIn(
             run.withHyperparameters(chosen.hyperparameters()), SettingNote.in(chosen));
     return defaults.withSharedEpochs(fresh, new GivenSettings(values, false), data);
   }
 
   /** For a run without a record, a setting counts as given unless Trainyard would choose it. */
-  List<String> inferGiven(RunSpec run) {
+  List<String> inferGiven(TrainingSpec run) {
     List<String> certain =
         GivenKeys.union(
             run.choice() == null ? List.of(GivenKeys.MODEL) : List.of(),
@@ -100,7 +100,7 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
   }
 
   /** Returns the settings that Trainyard would not choose beside the given ones. */
-  private Stream<String> unusual(RunSpec run, List<String> given) {
+  private Stream<String> unusual(TrainingSpec run, List<String> given) {
     return GivenKeys.differing(run, complete(run, given)).stream()
         .filter(key -> !(isTimed(run) && key.equals(EPOCHS.key())))
         .filter(
@@ -109,7 +109,7 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
                     || !AS_OLD_AS_RECORDS.contains(key));
   }
 
-  private static boolean isTimed(RunSpec run) {
+  private static boolean isTimed(TrainingSpec run) {
     return TimeText.secondsOf(run.hyperparameters()) > 0;
   }
 }

@@ -9,8 +9,8 @@ import static io.trainyard.contract.run.HyperparameterCatalog.SEED;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class GivenKeys {
 
   /** The epochs of a continuation, and a rate that was steered, count as given. */
   public static @Nullable List<String> ofContinuation(
-      @Nullable List<String> recorded, RunSpec parent, RunSpec next) {
+      @Nullable List<String> recorded, TrainingSpec parent, TrainingSpec next) {
     return recorded == null ? null : union(recorded, differing(parent, next));
   }
 
@@ -45,7 +45,7 @@ public final class GivenKeys {
   }
 
   /** Returns the settings that apply to both runs, and have different values. */
-  static List<String> differing(RunSpec one, RunSpec other) {
+  static List<String> differing(TrainingSpec one, TrainingSpec other) {
     Map<String, Object> others = valuesOf(other);
     return valuesOf(one).entrySet().stream()
         .filter(own -> !own.getValue().equals(others.getOrDefault(own.getKey(), own.getValue())))
@@ -54,7 +54,7 @@ public final class GivenKeys {
   }
 
   /** Returns each setting that the run's model type and layers have, also if it is the default. */
-  static Map<String, Object> valuesOf(RunSpec run) {
+  static Map<String, Object> valuesOf(TrainingSpec run) {
     Map<String, Object> values = new LinkedHashMap<>();
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.all()) {
       // An exact gradient is kept, so that it still counts after another change of the layers.

@@ -21,7 +21,7 @@ import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * Finds the given settings that are allowed, but cannot have an effect in a run, or can harm it.
  */
-public record IdleSettings(RunSpec run, Collection<String> given, TrainingData data) {
+public record IdleSettings(TrainingSpec run, Collection<String> given, TrainingData data) {
   /** The run must have passed {@link DatasetCompatibility}. */
   public List<CodedReason> warnings() {
     NetworkLayout layout = data.layout(run.model(), run.hyperparameters());

@@ -8,8 +8,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.QuickRun;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.List;
 import java.util.Map;
 
@@ -35,7 +35,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
         time.times(fitted.model(), fitted.hyperparameters())
             .against(time.alone().seconds(chosen.model(), chosen.hyperparameters()));
     Recommendation shared = times.comparison().map(fitted::because).orElse(fitted);
-    RunSpec standard = TaskRequest.DEFAULTS.toSpec(chosen.model(), chosen.hyperparameters());
+    TrainingSpec standard = TaskRequest.DEFAULTS.toSpec(chosen.model(), chosen.hyperparameters());
     return given.has(HyperparameterCatalog.EPOCHS) || !TimeBudget.appliesTo(standard, data)
         ? shared
         : withMoreTime(withQuickRun(shared, standard, given), standard, given);
@@ -43,7 +43,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
 
   /** The standard run lacks the epochs that the free computers have added. */
   private Recommendation withQuickRun(
-      Recommendation chosen, RunSpec standard, GivenSettings given) {
+      Recommendation chosen, TrainingSpec standard, GivenSettings given) {
     Hyperparameters settings = chosen.hyperparameters();
     long seconds = time.seconds(chosen.model(), settings);
     // The choice of an encoder already says how long encoding takes.
@@ -54,7 +54,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
     Hyperparameters timed =
         new TimeBudget(data, time)
             .fit(standard, request(given, TimeText.QUICK))
-            .map(RunSpec::hyperparameters)
+            .map(TrainingSpec::hyperparameters)
             .orElse(null);
     if (timed == null) {
       return chosen;
@@ -73,7 +73,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
 
   /** Only these networks are known to gain from more time. */
   private Recommendation withMoreTime(
-      Recommendation chosen, RunSpec standard, GivenSettings given) {
+      Recommendation chosen, TrainingSpec standard, GivenSettings given) {
     if (!new ConvnetDefaults(data, given).applyTo(chosen.model())
         && data.kind().requiredEncoder().isEmpty()) {
       return chosen;
@@ -86,7 +86,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
    * Returns whether a run is like one that is offered as quick. It assumes one thread, so that the
    * answer is the same on every computer, and allows for rounded epochs and a smaller network.
    */
-  static boolean isQuick(TrainingData data, RunSpec run) {
+  static boolean isQuick(TrainingData data, TrainingSpec run) {
     Hyperparameters own = run.hyperparameters();
     Hyperparameters usual = data.usualFor(run);
     TrainingTime time = new TrainingTime(data, 1, FreeComputers.NONE, List.of(), () -> 1);

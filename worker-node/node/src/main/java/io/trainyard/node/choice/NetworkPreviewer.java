@@ -6,14 +6,14 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.NetworkPreview;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.network.NetworkDescription;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the network of a run that is not submitted yet, with the checks of a submission. */
 public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
   /** Describes the layers also if another setting is refused, so that they can still be edited. */
-  public NetworkPreview of(RunSpec spec) {
+  public NetworkPreview of(TrainingSpec spec) {
     try {
       DatasetCompatibility.check(spec, data);
     } catch (TrainyardException refusal) {
@@ -26,7 +26,7 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
         spec, usesUp ? budget : time.seconds(spec.model(), spec.hyperparameters()), null);
   }
 
-  private NetworkPreview refused(RunSpec spec, Problem problem) {
+  private NetworkPreview refused(TrainingSpec spec, Problem problem) {
     boolean hasInput = Encoder.of(spec.hyperparameters()).map(data::fits).orElse(true);
     NetworkPreview bare = NetworkPreview.refused(spec.model(), spec.hyperparameters(), problem);
     try {
@@ -36,7 +36,7 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
     }
   }
 
-  private NetworkPreview describe(RunSpec spec, long seconds, @Nullable Problem problem) {
+  private NetworkPreview describe(TrainingSpec spec, long seconds, @Nullable Problem problem) {
     NetworkDescription network = data.layout(spec.model(), spec.hyperparameters()).description();
     return new NetworkPreview(
         spec.model(),

@@ -15,8 +15,8 @@ import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.kind.ModelKind;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +59,7 @@ public record RunSettings(ClusterResources cluster) {
    * @param model null to choose it
    * @param data null for MNIST if it is not stored yet
    */
-  public RunSpec complete(
+  public TrainingSpec complete(
       @Nullable ModelType model,
       TaskRequest request,
       GivenSettings given,
@@ -74,7 +74,8 @@ public record RunSettings(ClusterResources cluster) {
     }
     Object trees = request.additional().get(HyperparameterCatalog.TREES.key());
     if (trees != null && data != null && data.hasPicturesOfTable()) {
-      RunSpec spec = complete(model, request.without(HyperparameterCatalog.TREES), given, data);
+      TrainingSpec spec =
+          complete(model, request.without(HyperparameterCatalog.TREES), given, data);
       return Boolean.TRUE.equals(trees) ? TreeChoice.leftOutOf(spec) : spec;
     }
     if (given.wantsFineTuning() && (data == null || data.kind().requiredEncoder().isEmpty())) {
@@ -99,22 +100,22 @@ public record RunSettings(ClusterResources cluster) {
     TaskRequest rest =
         chosen.model() == ModelType.MLP ? request : request.without(HyperparameterCatalog.ENCODER);
     if (data != null) {
-      RunSpec withoutFolds = rest.toSpec(chosen.model(), chosen.hyperparameters());
+      TrainingSpec withoutFolds = rest.toSpec(chosen.model(), chosen.hyperparameters());
       chosen = new FoldChoice(data).addTo(chosen, given, withoutFolds.hyperparameters());
     }
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
   }
 
   /** A run that cannot follow the clock gets no time, and {@link IdleSettings} says so. */
-  private RunSpec withTimeBudget(
+  private TrainingSpec withTimeBudget(
       @Nullable ModelType model, TaskRequest request, TrainingData data) {
     TaskRequest untimed = request.without(HyperparameterCatalog.TIME);
-    RunSpec asGiven = complete(model, untimed, GivenSettings.of(untimed), data);
+    TrainingSpec asGiven = complete(model, untimed, GivenSettings.of(untimed), data);
     if (!TimeBudget.appliesTo(asGiven, data)) {
       return asGiven;
     }
     TaskRequest open = untimed.withEpochs(null);
-    RunSpec standard = complete(model, open, GivenSettings.of(open), data);
+    TrainingSpec standard = complete(model, open, GivenSettings.of(open), data);
     DatasetCompatibility.check(standard, data);
     return new TimeBudget(data, TrainingTime.on(data, cluster).forRun(standard))
         .fit(standard, request.withEpochs(null))
@@ -122,13 +123,14 @@ public record RunSettings(ClusterResources cluster) {
   }
 
   /** Fits a checked run to the free computers, and adds its time and a quick run to its choice. */
-  public RunSpec fitToFreeComputers(RunSpec spec, GivenSettings given, TrainingData data) {
+  public TrainingSpec fitToFreeComputers(
+      TrainingSpec spec, GivenSettings given, TrainingData data) {
     LongRunNotice notice = new LongRunNotice(data, TrainingTime.on(data, cluster).forRun(spec));
     return explained(spec, run -> notice.addTo(run, given));
   }
 
   /** Adds the epochs that {@link #fitToFreeComputers} adds, to a run that is not checked yet. */
-  public RunSpec withSharedEpochs(RunSpec spec, GivenSettings given, TrainingData data) {
+  public TrainingSpec withSharedEpochs(TrainingSpec spec, GivenSettings given, TrainingData data) {
     try {
       DatasetCompatibility.check(spec, data);
     } catch (TrainyardException refusal) {
@@ -139,7 +141,7 @@ public record RunSettings(ClusterResources cluster) {
   }
 
   /** A run has a choice only if there is something to say. */
-  static RunSpec explained(RunSpec spec, UnaryOperator<Recommendation> explanation) {
+  static TrainingSpec explained(TrainingSpec spec, UnaryOperator<Recommendation> explanation) {
     ModelChoice before = Objects.requireNonNullElse(spec.choice(), ModelChoice.of(List.of()));
     Recommendation after =
         explanation.apply(new Recommendation(spec.model(), spec.hyperparameters(), before, null));
@@ -159,7 +161,7 @@ public record RunSettings(ClusterResources cluster) {
     return usualMnist ? MnistDefaults.of(model) : Hyperparameters.defaultsOf(model);
   }
 
-  private RunSpec fineTuning(
+  private TrainingSpec fineTuning(
       @Nullable ModelType model,
       TaskRequest request,
       GivenSettings given,
@@ -176,7 +178,7 @@ public record RunSettings(ClusterResources cluster) {
     return new FineTuningChoice(data, cluster).complete(request, given);
   }
 
-  private static RunSpec withFolds(
+  private static TrainingSpec withFolds(
       ModelType model, TaskRequest request, GivenSettings given, TrainingData data) {
     Hyperparameters usual = defaults(model, given, data);
     Hyperparameters effective = request.toSpec(model, usual).hyperparameters();

@@ -3,8 +3,8 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchSpace;
@@ -29,10 +29,10 @@ public record SearchFinalChoice(RunSettings settings, TrainingData data) {
       return Optional.empty();
     }
     TaskRequest plain = plain(advice, request);
-    RunSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.of(plain), data));
+    TrainingSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.of(plain), data));
     // Trials leave out folds and trees, so that a search tries more settings.
     GivenSettings ofTrials = GivenSettings.ofTrials(plain, Map.of());
-    RunSpec trial = settings.complete(null, plain, ofTrials, data);
+    TrainingSpec trial = settings.complete(null, plain, ofTrials, data);
     Set<String> additions = new TreeSet<>(usual.hyperparameters().additional().keySet());
     additions.removeAll(trial.hyperparameters().additional().keySet());
     boolean trains =
@@ -59,7 +59,7 @@ public record SearchFinalChoice(RunSettings settings, TrainingData data) {
     try {
       DatasetCompatibility.check(full.defaultRun(), data);
       for (Map<String, Object> values : TrialSettingsGenerator.all(search)) {
-        RunSpec trial = TrialSettingsGenerator.run(search, 1, values);
+        TrainingSpec trial = TrialSettingsGenerator.run(search, 1, values);
         DatasetCompatibility.check(full.winner(trial.hyperparameters()), data);
       }
       return true;

@@ -9,8 +9,8 @@ import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.choice.TimedRecipes.Recipe;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   private static final int LOWEST_MAX_EPOCHS = 100;
 
   /** Returns whether the clock can end this run: it trains one network, and nothing else. */
-  public static boolean appliesTo(RunSpec run, TrainingData data) {
+  public static boolean appliesTo(TrainingSpec run, TrainingData data) {
     Hyperparameters settings = run.hyperparameters();
     return settings.folds() == 1
         && !settings.trees()
@@ -41,14 +41,14 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   }
 
   /** Returns the epochs after which a run ends although it has time left. */
-  public static int maxEpochs(RunSpec run, TrainingData data) {
+  public static int maxEpochs(TrainingSpec run, TrainingData data) {
     int usual = data.usualFor(run).epochs();
     return Math.min(
         Hyperparameters.MAX_EPOCHS, Math.max(LOWEST_MAX_EPOCHS, MAX_EPOCHS_FACTOR * usual));
   }
 
   /** Returns whether a run with a time will probably reach its most epochs before that. */
-  static boolean hasTimeToSpare(RunSpec run, TrainingData data) {
+  static boolean hasTimeToSpare(TrainingSpec run, TrainingData data) {
     return run.hyperparameters().epochs() >= maxEpochs(run, data);
   }
 
@@ -57,16 +57,16 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
    *
    * @param standard the checked run that the request gives without its time and its epochs
    */
-  Optional<RunSpec> fit(RunSpec standard, TaskRequest request) {
+  Optional<TrainingSpec> fit(TrainingSpec standard, TaskRequest request) {
     String wanted = TimeText.in(request.additional());
     long seconds = seconds(standard, request);
     if (wanted.equals(TimeText.QUICK) && seconds >= seconds(standard)) {
       return Optional.empty();
     }
     List<Recipe> recipes = new TimedRecipes(data, standard, request).all();
-    RunSpec chosen = longest(standard, recipes.get(0), seconds);
+    TrainingSpec chosen = longest(standard, recipes.get(0), seconds);
     for (Recipe recipe : recipes.subList(1, recipes.size())) {
-      RunSpec larger = longest(standard, recipe, seconds);
+      TrainingSpec larger = longest(standard, recipe, seconds);
       if (effectiveEpochs(larger) >= recipe.minEpochs()
           && seconds(larger) <= seconds
           && isAllowed(larger)) {
@@ -77,7 +77,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   }
 
   /** Returns the seconds of the request's time, or those that "quick" or "best" mean for it. */
-  long seconds(RunSpec standard, TaskRequest request) {
+  long seconds(TrainingSpec standard, TaskRequest request) {
     String wanted = TimeText.in(request.additional());
     boolean quick = wanted.equals(TimeText.QUICK);
     if (!quick && !wanted.equals(TimeText.BEST)) {
@@ -95,12 +95,12 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
             : BEST_FACTOR * seconds(standard));
   }
 
-  private long seconds(RunSpec run) {
+  private long seconds(TrainingSpec run) {
     return time.seconds(run.model(), run.hyperparameters());
   }
 
   /** Recipes state their epochs for one computer, where no result is stale. */
-  private double effectiveEpochs(RunSpec run) {
+  private double effectiveEpochs(TrainingSpec run) {
     Hyperparameters settings = run.hyperparameters();
     return settings.epochs() / new SharedEpochs(data, time).factor(run.model(), settings);
   }
@@ -113,12 +113,12 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   }
 
   /** Returns the recipe with the most epochs that fit into the time, but at least one. */
-  private RunSpec longest(RunSpec standard, Recipe recipe, long seconds) {
-    RunSpec longest = standard.withHyperparameters(recipe.settings().apply(1));
+  private TrainingSpec longest(TrainingSpec standard, Recipe recipe, long seconds) {
+    TrainingSpec longest = standard.withHyperparameters(recipe.settings().apply(1));
     int tooMany = maxEpochs(longest, data) + 1;
     while (longest.hyperparameters().epochs() + 1 < tooMany) {
       int epochs = (longest.hyperparameters().epochs() + tooMany) / 2;
-      RunSpec run = standard.withHyperparameters(recipe.settings().apply(epochs));
+      TrainingSpec run = standard.withHyperparameters(recipe.settings().apply(epochs));
       if (seconds(run) <= seconds) {
         longest = run;
       } else {
@@ -129,7 +129,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   }
 
   /** A wide network may not fit into the memory of a worker. */
-  private boolean isAllowed(RunSpec run) {
+  private boolean isAllowed(TrainingSpec run) {
     try {
       DatasetCompatibility.check(run, data);
       return true;
@@ -139,7 +139,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   }
 
   /** The choice was made for the standard run. */
-  private RunSpec explained(RunSpec run, RunSpec standard, TaskRequest request) {
+  private TrainingSpec explained(TrainingSpec run, TrainingSpec standard, TaskRequest request) {
     ConvnetDefaults before =
         new ConvnetDefaults(data, GivenSettings.of(request.without(HyperparameterCatalog.TIME)));
     boolean otherRecipe =
@@ -151,7 +151,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
   }
 
   /** Replaces what the choice of a detector says about its encoding. */
-  private RunSpec withItsTiles(RunSpec run) {
+  private TrainingSpec withItsTiles(TrainingSpec run) {
     ModelChoice choice = run.choice();
     if (choice == null || data.kind().requiredEncoder().isEmpty()) {
       return run;
@@ -162,10 +162,10 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
         ModelChoice.of(Stream.concat(choice.codedReasons().stream().limit(1), tiles).toList()));
   }
 
-  private RunSpec timed(RunSpec run, long seconds) {
+  private TrainingSpec timed(TrainingSpec run, long seconds) {
     long needed = seconds(run);
     String text = TimeText.ofSeconds((double) seconds).orElseThrow();
-    RunSpec timed =
+    TrainingSpec timed =
         run.withHyperparameters(run.hyperparameters().with(HyperparameterCatalog.TIME, text));
     CodedReason warning = SettingNote.TIME_TOO_SHORT.reason(LongRunNotice.minutes(needed));
     return needed <= Math.max(seconds, 60) ? timed : SettingNote.replaceIn(timed, List.of(warning));

@@ -9,8 +9,8 @@ import static io.trainyard.contract.run.HyperparameterCatalog.TIME;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
  * @param standard the run that the request gives without its time
  * @param request has the time, and no epochs
  */
-record TimedRecipes(TrainingData data, RunSpec standard, TaskRequest request) {
+record TimedRecipes(TrainingData data, TrainingSpec standard, TaskRequest request) {
 
   /**
    * @param minEpochs with fewer, the previous recipe is better

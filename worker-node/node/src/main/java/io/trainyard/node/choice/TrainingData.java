@@ -12,8 +12,8 @@ import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TabularRecipe;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
@@ -79,7 +79,7 @@ public record TrainingData(
    * Returns the learning rate, the epochs and the batch size that suit the network and the
    * optimizer of a run.
    */
-  public Hyperparameters usualFor(RunSpec run) {
+  public Hyperparameters usualFor(TrainingSpec run) {
     Hyperparameters own = run.hyperparameters();
     String optimizer = own.get(HyperparameterCatalog.OPTIMIZER, run.model());
     GivenSettings given =
@@ -102,7 +102,7 @@ public record TrainingData(
   }
 
   /** Returns whether a run has fewer epochs than a default run that takes minutes. */
-  public boolean isQuick(RunSpec run) {
+  public boolean isQuick(TrainingSpec run) {
     return LongRunNotice.isQuick(this, run);
   }
 
@@ -169,7 +169,7 @@ public record TrainingData(
   }
 
   /** Returns the embedding of a run, if every run on this dataset needs one. */
-  public Optional<Embedding> requiredEmbedding(RunSpec run) {
+  public Optional<Embedding> requiredEmbedding(TrainingSpec run) {
     return kind().requiredEncoder().flatMap(any -> embedding(run.model(), run.hyperparameters()));
   }
 
@@ -200,7 +200,7 @@ public record TrainingData(
   }
 
   /** Records the kind of label and the version of this dataset in the settings of a run. */
-  public RunSpec noteIn(RunSpec spec) {
+  public TrainingSpec noteIn(TrainingSpec spec) {
     LabelKind label = LabelType.of(view).kind();
     // The name alone will mean a later version.
     return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())

@@ -11,7 +11,7 @@ import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
@@ -106,7 +106,7 @@ record TrainingTime(
    * Fixed workers exchange whole networks, which can cost more time than they save. So they are not
    * expected to shorten a run.
    */
-  TrainingTime forRun(RunSpec run) {
+  TrainingTime forRun(TrainingSpec run) {
     return run.workers() == null ? this : alone();
   }
 
@@ -211,7 +211,7 @@ record TrainingTime(
   private boolean isEncoded(Hyperparameters settings) {
     return Encoder.of(settings).isPresent()
         && earlier.stream()
-            .map(run -> run.spec().hyperparameters())
+            .map(run -> run.training().hyperparameters())
             .filter(other -> Encoder.of(other).equals(Encoder.of(settings)))
             .map(other -> data.embedding(ModelType.MLP, other))
             .anyMatch(data.embedding(ModelType.MLP, settings)::equals);
@@ -220,8 +220,8 @@ record TrainingTime(
   /** A trial, or a run that had help, says little about a single run on one computer. */
   private Optional<Double> measuredSpeed(ModelType model, Hyperparameters settings) {
     return earlier.stream()
-        .filter(run -> run.spec().model() == model && run.submission().trial() == null)
-        .filter(run -> ofSpeed(run.spec().hyperparameters()).equals(ofSpeed(settings)))
+        .filter(run -> run.training().model() == model && run.submission().trial() == null)
+        .filter(run -> ofSpeed(run.training().hyperparameters()).equals(ofSpeed(settings)))
         .map(run -> Objects.requireNonNull(run.result()))
         .filter(result -> result.computers().stream().skip(1).allMatch(work -> work.share() == 0))
         .map(RunResult::imagesPerSecond)

@@ -10,7 +10,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.stream.Stream;
 
 /** Decides whether a run gets trees beside its network, and checks those that a user asks for. */
@@ -29,7 +29,7 @@ record TreeChoice(TrainingData data) {
   }
 
   /** Says why a run lacks the trees that its table would have had. */
-  static RunSpec leftOutOf(RunSpec spec) {
+  static TrainingSpec leftOutOf(TrainingSpec spec) {
     Stream<CodedReason> chosen =
         Stream.ofNullable(spec.choice()).flatMap(choice -> choice.codedReasons().stream());
     CodedReason why = CodedReason.of(ReasonCode.NO_TREES_FOR_PICTURE_ROWS);
@@ -37,7 +37,7 @@ record TreeChoice(TrainingData data) {
   }
 
   /** Throws INVALID_HYPERPARAMETER if the dataset cannot have the run's trees. */
-  void check(RunSpec spec) {
+  void check(TrainingSpec spec) {
     if (spec.hyperparameters().trees() && !fit(spec.hyperparameters())) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_HYPERPARAMETER,

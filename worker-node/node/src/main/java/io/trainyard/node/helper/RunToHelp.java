@@ -1,6 +1,6 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** An attempt of another worker that an idle worker can help with. */
-public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetId) {
+public record RunToHelp(String runId, int attempt, TrainingSpec spec, String datasetId) {
 
   /**
    * Chooses a run for an idle worker, so that the idle workers spread over the running runs.
@@ -51,13 +51,13 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
   }
 
   private static Optional<RunToHelp> of(Run run, String workerId, boolean coresTaken) {
-    Integer workers = run.spec().workers();
-    if (run.phase() instanceof RunPhase.Owned owned
+    if (run.spec() instanceof TrainingSpec training
+        && run.phase() instanceof RunPhase.Owned owned
         && run.datasetId() != null
         && owned.intent() == RunPhase.Intent.RUN
         && !owned.owner().workerId().equals(workerId)
-        && (workers == null ? !coresTaken : workers > 1)) {
-      return Optional.of(new RunToHelp(run.id(), owned.attempt(), run.spec(), run.datasetId()));
+        && (training.workers() == null ? !coresTaken : training.workers() > 1)) {
+      return Optional.of(new RunToHelp(run.id(), owned.attempt(), training, run.datasetId()));
     }
     return Optional.empty();
   }

@@ -5,8 +5,8 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.synthetic.SyntheticDigits;
@@ -60,7 +60,7 @@ record DatasetFinder(Datasets datasets) {
    */
   record Found(Optional<TrainingData> stored, Optional<TrainingData> expected) {
     /** Refuses a run whose model or settings do not fit the dataset. */
-    void check(RunSpec spec) {
+    void check(TrainingSpec spec) {
       expected.ifPresent(data -> DatasetCompatibility.check(spec, data));
     }
   }
@@ -87,7 +87,7 @@ record DatasetFinder(Datasets datasets) {
   /**
    * Refuses a run whose embeddings would fill the disk. Only those of a detector are that large.
    */
-  void checkRoom(RunSpec run, TrainingData data) {
+  void checkRoom(TrainingSpec run, TrainingData data) {
     data.requiredEmbedding(run)
         .ifPresent(embedding -> datasets.checkRoomFor(data.manifest(), embedding));
   }

@@ -17,10 +17,12 @@ import io.trainyard.contract.run.Lineage.Kind;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.node.choice.CloneDefaults;
 import io.trainyard.node.choice.GivenKeys;
 import io.trainyard.node.choice.RunSettings;
@@ -54,7 +56,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
           parent,
           "the checkpoint it started from has been removed; clone it to start from the beginning");
     }
-    return newRun(parent, parent.spec().hyperparameters(), Kind.RETRY, from);
+    return newRun(parent, parent.training().hyperparameters(), Kind.RETRY, from);
   }
 
   /** Queues a script again. Another person would get its data, and lend it their permission. */
@@ -65,13 +67,10 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     } else if (!Objects.equals(parent.spec().submittedBy(), person)) {
       throw illegalTransition(parent, "only " + parent.person() + " can queue this script again");
     }
-    RunSpec spec =
-        RunSpec.of(
-            Objects.requireNonNull(parent.spec().script()),
-            parent.annotations().name(),
-            parent.annotations().tags());
-    Lineage origin = new Lineage(parent.id(), Kind.RETRY);
-    return new NewRun(spec, spec.dataset(), origin, null, parent.priority(), null, List.of());
+    ScriptSpec script = parent.spec().asScript().orElseThrow();
+    var spec =
+        new ScriptRunSpec(script, parent.annotations().name(), parent.annotations().tags(), person);
+    return NewRun.of(spec, new Lineage(parent.id(), Kind.RETRY), parent.priority());
   }
 
   /**
@@ -84,13 +83,13 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     Checkpoint from = request.startsFromBest() ? bestNetwork(parent) : lastCheckpoint(parent);
     int epochs = from.epoch() + request.epochs();
     Hyperparameters settings =
-        parent.spec().hyperparameters().withEpochs(epochs).without(HyperparameterCatalog.TIME);
+        parent.training().hyperparameters().withEpochs(epochs).without(HyperparameterCatalog.TIME);
     return newRun(parent, settings.withLearningRate(nextRate(parent)), Kind.CONTINUE, from);
   }
 
   /** With its last learning rate, a run that has diverged would diverge again. */
   private static double nextRate(Run parent) {
-    double submitted = parent.spec().hyperparameters().learningRate();
+    double submitted = parent.training().hyperparameters().learningRate();
     double last =
         Objects.requireNonNullElse(appliedValue(parent, SteerKey.LEARNING_RATE), submitted);
     boolean diverged =
@@ -102,15 +101,15 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
   /** Prepares a new training with changed settings. The parent may be in any state. */
   NewRun cloneRun(Run parent, CloneRequest changes) {
     refuseScript(parent);
-    ModelType model = changes.modelOr(parent.spec().model());
+    ModelType model = changes.modelOr(parent.training().model());
     CloneDefaults.Choice choice =
-        new CloneDefaults(defaults, parent.spec(), parent.submission().given(), changes)
+        new CloneDefaults(defaults, parent.training(), parent.submission().given(), changes)
             .choose(
                 changes.over(requestOf(parent, model, settingsToChange(parent, changes))),
                 () -> dataOf(datasetOf(parent)),
                 () -> dataOf(datasetOf(parent, changes)));
     TaskRequest request = changes.over(requestOf(parent, model, choice.settings()));
-    RunSpec spec = choice.withItsTime(request.toSpec(model)).derivedFrom(parent.spec());
+    TrainingSpec spec = choice.withItsTime(request.toSpec(model)).derivedFrom(parent.training());
     if (changes.additional().containsKey(HyperparameterCatalog.TIME.key())) {
       // The parent's choice speaks of its own time.
       spec = spec.withChoice(null);
@@ -138,7 +137,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
    * The settings for a frozen encoder do not suit one that is fine-tuned, nor the other way round.
    */
   private Hyperparameters settingsToChange(Run parent, CloneRequest changes) {
-    Hyperparameters own = parent.spec().hyperparameters();
+    Hyperparameters own = parent.training().hyperparameters();
     // Given epochs take the place of a time budget.
     Hyperparameters settings =
         changes.epochs() == null ? own : own.without(HyperparameterCatalog.TIME);
@@ -167,21 +166,21 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
 
   private NewRun newRun(
       Run parent, Hyperparameters settings, Kind kind, @Nullable Checkpoint startFrom) {
-    RunSpec spec =
-        RunSpec.of(
-            parent.spec().model(),
+    TrainingSpec spec =
+        TrainingSpec.of(
+            parent.training().model(),
             datasetOf(parent),
             settings,
             nameOf(parent),
             parent.annotations().tags(),
-            isTrial(parent) ? null : parent.spec().workers());
+            isTrial(parent) ? null : parent.training().workers());
     return new NewRun(
-        spec.derivedFrom(parent.spec()),
+        spec.derivedFrom(parent.training()),
         spec.dataset(),
         new Lineage(parent.id(), kind),
         startFrom,
         priorityOf(parent),
-        GivenKeys.ofContinuation(parent.submission().given(), parent.spec(), spec),
+        GivenKeys.ofContinuation(parent.submission().given(), parent.training(), spec),
         List.of());
   }
 
@@ -193,7 +192,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
         settings.batchSize(),
         settings.learningRate(),
         settings.seed(),
-        isTrial(parent) ? null : parent.spec().workers(),
+        isTrial(parent) ? null : parent.training().workers(),
         nameOf(parent),
         parent.annotations().tags(),
         priorityOf(parent),
@@ -213,13 +212,13 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
   private static @Nullable String nameOf(Run parent) {
     String name = parent.annotations().name();
     boolean chosen =
-        name != null && !name.isEmpty() && !RunNames.isGenerated(name, parent.spec().model());
+        name != null && !name.isEmpty() && !RunNames.isGenerated(name, parent.training().model());
     return chosen ? name : null;
   }
 
   /** The parent's dataset name if it still refers to the same dataset, else the dataset's id. */
   private String datasetOf(Run parent) {
-    String name = parent.spec().dataset();
+    String name = parent.training().dataset();
     String id = parent.datasetId();
     if (id == null) {
       return versionAtSubmission(parent);
@@ -234,7 +233,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
 
   /** A parent that has not started has only a name, which may mean a later version by now. */
   private String versionAtSubmission(Run parent) {
-    String name = parent.spec().dataset();
+    String name = parent.training().dataset();
     try {
       DatasetView found = datasets.find(name);
       if (found.version() == null || !found.name().equals(name)) {

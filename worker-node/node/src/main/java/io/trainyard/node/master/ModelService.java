@@ -140,7 +140,7 @@ public record ModelService(
   @Override
   public synchronized ModelView setThreshold(String model, Threshold threshold) {
     Run run = ModelResolver.ofAllRuns(journal.registry()).runWithModel(model);
-    if (run.spec().label().hasBoxes()) {
+    if (run.training().label().hasBoxes()) {
       throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
     }
     if (resultOf(run).confusion().size() != 2) {
@@ -246,10 +246,10 @@ public record ModelService(
         result.modelId(),
         run.id(),
         run.annotations().name(),
-        run.spec().model(),
+        run.training().model(),
         run.datasetId() == null ? "" : run.datasetId(),
-        run.spec().dataset(),
-        ofModel(run.spec().hyperparameters(), result),
+        run.training().dataset(),
+        ofModel(run.training().hyperparameters(), result),
         result.epochs(),
         result.testAccuracy(),
         result.parameters(),

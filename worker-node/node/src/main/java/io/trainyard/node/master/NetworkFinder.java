@@ -29,7 +29,8 @@ public record NetworkFinder(Datasets datasets, StoredFiles models) {
    * @param reports the run's points with statistics or findings, oldest first
    */
   RunNetwork find(Run run, List<Metric.Iteration> reports) throws IOException {
-    Optional<LayerRows> rows = layout(run).map(layout -> layout.rows(run.spec().hyperparameters()));
+    Optional<LayerRows> rows =
+        layout(run).map(layout -> layout.rows(run.training().hyperparameters()));
     return new RunNetwork(
         run.id(),
         rows.map(known -> known.network().input().dimensions()).orElse(List.of()),
@@ -54,7 +55,7 @@ public record NetworkFinder(Datasets datasets, StoredFiles models) {
 
   /** Asks the dataset first, because a model file can be large. */
   private Optional<NetworkLayout> layout(Run run) throws IOException {
-    String dataset = Objects.requireNonNullElse(run.datasetId(), run.spec().dataset());
+    String dataset = Objects.requireNonNullElse(run.datasetId(), run.training().dataset());
     Optional<TrainingData> data =
         NotFound.asEmpty(
             ErrorCode.DATASET_NOT_FOUND,
@@ -71,8 +72,8 @@ public record NetworkFinder(Datasets datasets, StoredFiles models) {
   /** A run that has waited for its dataset may not fit it; its own error then says why. */
   private static Optional<NetworkLayout> layout(Run run, TrainingData data) {
     try {
-      run.spec().hyperparameters().requireKnown();
-      return Optional.of(data.layout(run.spec().model(), run.spec().hyperparameters()));
+      run.training().hyperparameters().requireKnown();
+      return Optional.of(data.layout(run.training().model(), run.training().hyperparameters()));
     } catch (TrainyardException e) {
       LOG.atDebug().addKeyValue("runId", run.id()).setCause(e).log("The settings give no network");
       return Optional.empty();

@@ -5,6 +5,8 @@ import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.choice.IdleSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +31,20 @@ record NewRun(
     @Nullable List<String> given,
     List<CodedReason> notes) {
 
-  /** Adds the notes, and the warnings about settings without effect, to a checked run. */
+  /** A script without a name is named after its file. */
+  static NewRun of(ScriptRunSpec spec, @Nullable Lineage parent, @Nullable Integer priority) {
+    String file = spec.script().title().replaceAll("\\.py$", "");
+    return new NewRun(spec, file, parent, null, priority, null, List.of());
+  }
+
+  /** Adds the notes, and the warnings about settings without effect, to a checked training. */
   NewRun on(DatasetFinder.Found known) {
     List<CodedReason> all = new ArrayList<>(notes);
     List<String> keys = Objects.requireNonNullElse(given, List.of());
-    known.expected().ifPresent(data -> all.addAll(new IdleSettings(spec, keys, data).warnings()));
-    RunSpec noted = SettingNote.replaceIn(spec, all);
+    known
+        .expected()
+        .ifPresent(data -> all.addAll(new IdleSettings(spec.training(), keys, data).warnings()));
+    TrainingSpec noted = SettingNote.replaceIn(spec.training(), all);
     return new NewRun(
         known.stored().map(data -> data.noteIn(noted)).orElse(noted),
         known.stored().map(data -> data.view().name()).orElse(datasetName),

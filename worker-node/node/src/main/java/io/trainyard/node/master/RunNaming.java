@@ -1,6 +1,5 @@
 package io.trainyard.node.master;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.node.run.RunRegistry;
@@ -20,15 +19,7 @@ final class RunNaming {
     Stream<String> known =
         registry.newestFirst().map(run -> run.annotations().name()).filter(Objects::nonNull);
     String name =
-        RunNames.next(
-            dataset,
-            spec.script() != null
-                ? "script"
-                : RunNames.kind(
-                    spec.model(),
-                    Encoder.of(spec.hyperparameters()).isPresent(),
-                    spec.label().hasBoxes()),
-            Stream.concat(known, reserved.stream()));
+        RunNames.next(dataset, spec.kindInName(), Stream.concat(known, reserved.stream()));
     reserved.add(name);
     return name;
   }

@@ -3,7 +3,9 @@ package io.trainyard.node.master;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunQuery.Archived;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunAnnotations;
 import java.util.Comparator;
@@ -35,7 +37,8 @@ final class RunSearch {
     RunAnnotations annotations = run.annotations();
     String text = query.text();
     return (query.state() == null || run.state() == query.state())
-        && (query.model() == null || (!run.isScript() && run.spec().model() == query.model()))
+        && (query.model() == null
+            || (run.spec() instanceof TrainingSpec training && training.model() == query.model()))
         && (query.submittedBy() == null || run.person().equals(query.submittedBy()))
         && (query.tag() == null || annotations.tags().contains(query.tag()))
         && (query.archived() == Archived.ALL
@@ -58,7 +61,7 @@ final class RunSearch {
       case NAME -> Comparator.comparing(RunSearch::name).thenComparing(NEWEST);
       case PRIORITY -> Comparator.comparing(Run::queuePosition);
       case ACCURACY ->
-          Comparator.comparing(RunSearch::testScore, Score.BEST_FIRST).thenComparing(NEWEST);
+          Comparator.comparing(RunSearch::score, Score.BEST_FIRST).thenComparing(NEWEST);
     };
   }
 
@@ -67,7 +70,11 @@ final class RunSearch {
     return name == null || name.isEmpty() ? "\uffff" : name.toLowerCase(Locale.ROOT);
   }
 
-  private static @Nullable Score testScore(Run run) {
+  private static @Nullable Score score(Run run) {
+    ScriptView script = run.script();
+    if (script != null) {
+      return script.summary().score();
+    }
     RunResult result = run.result();
     return result == null ? null : result.testScore();
   }

@@ -3,6 +3,7 @@ package io.trainyard.node.master;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.facts.TrainingSentences;
+import io.trainyard.contract.internal.series.TrainingSeries;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
@@ -31,6 +32,7 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.node.master.dispatch.WaitReasons;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.EndReasons;
@@ -116,7 +118,11 @@ public record RunService(
     RunRegistry registry = journal.registry();
     List<Run> matches =
         RunSearch.search(
-            registry.newestFirst().filter(SearchLookup.filter(registry, query.trials())), query);
+            registry
+                .newestFirst()
+                .filter(SearchLookup.filter(registry, query.trials()))
+                .map(scripts::withProgress),
+            query);
     List<RunView> page =
         matches.stream()
             .skip(query.offset())
@@ -195,8 +201,11 @@ public record RunService(
     RunRegistry registry = journal.registry();
     registry
         .find(runId)
-        .filter(run -> !run.hasEnded() && !isRepeated(request, run))
-        .ifPresent(run -> request.requireEpochs(view(run, registry, Detail.SUMMARY).begunEpochs()));
+        .filter(run -> !run.hasEnded() && !run.isScript() && !isRepeated(request, run))
+        .ifPresent(
+            run ->
+                request.requireEpochs(
+                    view(run, registry, Detail.SUMMARY).training().begunEpochs()));
     return view(append(runId, request, registry), runId);
   }
 
@@ -279,6 +288,17 @@ public record RunService(
   @Override
   public MetricSource metrics(String runId, int points) {
     return history.metrics(requireRun(journal.registry(), runId), points);
+  }
+
+  @Override
+  public RunSeries series(String runId, int max) {
+    Run run = requireRun(journal.registry(), runId);
+    if (run.isScript()) {
+      return scripts.series(run, max);
+    }
+    TrainingSeries curves = new TrainingSeries();
+    history.metrics(run, max).forEach(curves::add);
+    return curves.series(max);
   }
 
   @Override

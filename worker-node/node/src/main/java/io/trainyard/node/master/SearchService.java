@@ -12,7 +12,7 @@ import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchRemoved;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.contract.search.SearchList;
@@ -133,9 +133,9 @@ public final class SearchService implements Searches {
     Optional<TrainingData> dataset = found.stored();
     dataset.ifPresent(known -> requireValidation(known.view()));
     ModelType model = request.leavesModelOpen() ? null : request.modelType();
-    RunSpec complete =
+    TrainingSpec complete =
         settings.complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null));
-    RunSpec single = dataset.map(known -> known.noteIn(complete)).orElse(complete);
+    TrainingSpec single = dataset.map(known -> known.noteIn(complete)).orElse(complete);
     String datasetId = dataset.map(known -> known.view().id()).orElse(null);
     SearchSpec spec = request.toSpec(single, datasetId);
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
@@ -149,7 +149,7 @@ public final class SearchService implements Searches {
     Set<String> given = new HashSet<>(request.common().additional().keySet());
     Set<CodedReason> warnings = new LinkedHashSet<>();
     for (int i = 0; i < trials.size(); i++) {
-      RunSpec trial = TrialSettingsGenerator.run(spec, i + 1, trials.get(i));
+      TrainingSpec trial = TrialSettingsGenerator.run(spec, i + 1, trials.get(i));
       found.check(trial);
       given.addAll(trials.get(i).keySet());
       found

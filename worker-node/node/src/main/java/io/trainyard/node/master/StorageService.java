@@ -1,7 +1,6 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.cluster.StorageReport;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Storage;
@@ -71,7 +70,7 @@ public record StorageService(
     registry
         .get()
         .newestFirst()
-        .flatMap(run -> Encoder.of(run.spec().hyperparameters()).stream())
+        .flatMap(run -> run.spec().encoder().stream())
         .distinct()
         .flatMap(encoder -> encoder.files().stream())
         .forEach(file -> unused.remove(file.sha256()));

@@ -17,8 +17,10 @@ import io.trainyard.contract.run.Lineage.Kind;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.node.choice.GivenKeys;
 import io.trainyard.node.choice.GivenSettings;
@@ -110,18 +112,10 @@ public final class SubmissionService {
 
   /** Submits the run of a script. */
   public Run submit(ScriptRequest request, @Nullable String idempotencyKey) {
-    RunSpec spec =
-        RunSpec.of(
-            request.script(),
-            request.name(),
-            Objects.requireNonNullElse(request.tags(), List.of()));
-    return submitOnce(
-        idempotencyKey,
-        // Exports contain this hash. Unmasked, it would let anyone test guesses of a password.
-        request.masked(),
-        () ->
-            new NewRun(
-                spec, spec.dataset().replaceAll("\\.py$", ""), null, null, null, null, List.of()));
+    List<String> tags = Objects.requireNonNullElse(request.tags(), List.of());
+    var spec = new ScriptRunSpec(request.script(), request.name(), tags, person);
+    // Exports contain this hash. Unmasked, it would let anyone test guesses of a password.
+    return submitOnce(idempotencyKey, request.masked(), () -> NewRun.of(spec, null, null));
   }
 
   /** Validates the settings as {@link #submit} does, without submitting a run. */
@@ -134,7 +128,7 @@ public final class SubmissionService {
     String dataset = request.datasetOrDefault();
     DatasetFinder.Found known = datasets.find(dataset, /* needed= */ true);
     TrainingData data = known.expected().orElseGet(() -> datasets.require(dataset));
-    RunSpec spec;
+    TrainingSpec spec;
     try {
       spec = complete(model, request, known);
     } catch (TrainyardException refusal) {
@@ -153,18 +147,18 @@ public final class SubmissionService {
     if (model == null) {
       return List.of(ModelType.AUTO, request);
     }
-    RunSpec spec = unmarked(request.toSpec(model));
+    TrainingSpec spec = unmarked(request.toSpec(model));
     Integer priority = request.priority();
     return priority == null || priority == 0 ? spec : List.of(spec, priority);
   }
 
   /** An earlier version has hashed the same request without the marks. */
-  private static RunSpec unmarked(RunSpec spec) {
+  private static TrainingSpec unmarked(TrainingSpec spec) {
     Hyperparameters all = spec.hyperparameters();
     Map<String, Object> rest = LayerSettings.unmarked(all.additional());
     var settings =
         new Hyperparameters(all.epochs(), all.batchSize(), all.learningRate(), all.seed(), rest);
-    return RunSpec.of(
+    return TrainingSpec.of(
         spec.model(), spec.dataset(), settings, spec.name(), spec.tags(), spec.workers());
   }
 
@@ -190,7 +184,7 @@ public final class SubmissionService {
   }
 
   NetworkPreview previewClone(String parentId, CloneRequest changes) {
-    RunSpec spec = derivedRuns.cloneRun(requireRun(parentId), changes).spec();
+    TrainingSpec spec = derivedRuns.cloneRun(requireRun(parentId), changes).spec().training();
     return new NetworkPreviewer(datasets.requireOrExpect(spec.dataset()), settings.cluster())
         .of(spec);
   }
@@ -206,7 +200,8 @@ public final class SubmissionService {
         List.of(parent, body),
         () -> {
           NewRun derived = newRun.apply(requireRun(parent.runId()));
-          return checked(derived, datasets.find(derived.spec().dataset(), /* needed= */ false));
+          return checked(
+              derived, datasets.find(derived.spec().training().dataset(), /* needed= */ false));
         });
   }
 
@@ -290,10 +285,10 @@ public final class SubmissionService {
             || request.additional().containsKey(HyperparameterCatalog.RECIPE.key())
             || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
     DatasetFinder.Found known = datasets.find(request.datasetOrDefault(), needsDefaults);
-    RunSpec spec = complete(model, request, known);
+    TrainingSpec spec = complete(model, request, known);
     known.check(spec);
     known.stored().ifPresent(data -> datasets.checkRoom(spec, data));
-    RunSpec timed =
+    TrainingSpec timed =
         known
             .stored()
             .map(data -> settings.fitToFreeComputers(spec, GivenSettings.of(request), data))
@@ -304,7 +299,7 @@ public final class SubmissionService {
         .on(known);
   }
 
-  private RunSpec complete(
+  private TrainingSpec complete(
       @Nullable ModelType model, TaskRequest request, DatasetFinder.Found known) {
     // A time budget needs the size of MNIST, also before that is stored.
     boolean timed = request.additional().containsKey(HyperparameterCatalog.TIME.key());
@@ -316,8 +311,9 @@ public final class SubmissionService {
   }
 
   private NewRun checked(NewRun run, DatasetFinder.Found known) {
-    known.check(run.spec());
-    known.stored().ifPresent(data -> datasets.checkRoom(run.spec(), data));
+    TrainingSpec spec = run.spec().training();
+    known.check(spec);
+    known.stored().ifPresent(data -> datasets.checkRoom(spec, data));
     return run.on(known);
   }
 }

@@ -6,7 +6,7 @@ import io.trainyard.contract.cluster.ComputerView;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunProgress;
-import io.trainyard.node.run.Run;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.run.RunRegistry;
 import java.util.Comparator;
 import java.util.List;
@@ -84,11 +84,11 @@ record ComputerViews(Optional<Computer> own, List<WorkerView> workers, RunRegist
 
   /** The reason that the owner of a run gives is the most exact one. */
   private String idleReason(String computer) {
-    if (registry.dispatchedRuns().allMatch(Run::isScript)) {
+    List<TrainingSpec> trainings =
+        registry.dispatchedRuns().flatMap(run -> run.spec().asTraining().stream()).toList();
+    if (trainings.isEmpty()) {
       return "NO_RUN";
-    } else if (registry
-        .dispatchedRuns()
-        .allMatch(run -> run.isScript() || run.spec().workers() != null)) {
+    } else if (trainings.stream().allMatch(training -> training.workers() != null)) {
       return "ENOUGH_WORKERS";
     }
     return workers.stream()

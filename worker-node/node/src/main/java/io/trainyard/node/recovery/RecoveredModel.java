@@ -8,6 +8,7 @@ import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.NumberErrors;
@@ -60,10 +61,6 @@ record RecoveredModel(
         RunState.SUCCEEDED,
         at,
         "was recovered from its model file",
-        provenance.model(),
-        provenance.datasetId(),
-        provenance.datasetId(),
-        provenance.hyperparameters(),
         List.of("recovered"),
         NOTE,
         /* archived= */ false,
@@ -75,21 +72,25 @@ record RecoveredModel(
         at,
         at,
         at,
-        /* checkpoint= */ null,
-        List.of(),
-        /* progress= */ null,
-        result(label),
         /* error= */ null,
         List.of(),
         /* origin= */ null,
         /* trial= */ null,
         /* codedReason= */ null,
-        /* workers= */ null,
-        /* workerLimit= */ null,
-        /* choice= */ null,
-        LabelKind.unlessClasses(label),
         /* submittedBy= */ null,
-        /* script= */ null);
+        new TrainingWork(
+            provenance.model(),
+            provenance.datasetId(),
+            provenance.datasetId(),
+            provenance.hyperparameters(),
+            /* checkpoint= */ null,
+            List.of(),
+            /* progress= */ null,
+            result(label),
+            /* workers= */ null,
+            /* workerLimit= */ null,
+            /* choice= */ null,
+            LabelKind.unlessClasses(label)));
   }
 
   private RunResult result(LabelKind label) {

@@ -35,7 +35,7 @@ record ReportContent(
   }
 
   String datasetName() {
-    return dataset == null ? run.dataset() : dataset.name();
+    return dataset == null ? run.training().dataset() : dataset.name();
   }
 
   boolean isForecast() {
@@ -44,7 +44,7 @@ record ReportContent(
   }
 
   int folds() {
-    return run.hyperparameters().folds();
+    return run.training().hyperparameters().folds();
   }
 
   boolean hasFolds() {

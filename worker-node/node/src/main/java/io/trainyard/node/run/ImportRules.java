@@ -7,6 +7,8 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.node.run.JournalReducer.Transition;
@@ -104,13 +106,14 @@ final class ImportRules {
   private static RunSpec spec(RunView view) {
     ScriptView script = scriptOf(view);
     if (script != null) {
-      return RunSpec.of(script.spec(), view.name(), view.tags()).by(view.submittedBy());
+      return new ScriptRunSpec(script.spec(), view.name(), view.tags(), view.submittedBy());
     }
-    Hyperparameters settings = view.hyperparameters();
-    return RunSpec.of(view.model(), view.dataset(), settings, view.name(), view.tags())
+    Hyperparameters settings = view.training().hyperparameters();
+    return TrainingSpec.of(
+            view.training().model(), view.training().dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())
         .by(view.submittedBy())
-        .withPredict(view.predict());
+        .withPredict(view.training().predict());
   }
 
   /** Returns the checkpoint to continue from, if the bundle contained it. */

@@ -13,7 +13,7 @@ import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.PlainRunReasons;
-import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.search.Trial;
 import java.util.Optional;
 
@@ -115,10 +115,9 @@ public final class JournalReducer {
         new RunStatus(new RunPhase.Queued(), entry.appendedAt(), PlainRunReasons.QUEUED);
     int priority = event.priority() == null ? 0 : event.priority();
     Run run = Run.submitted(submission, priority, status);
-    ScriptSpec script = event.spec().script();
-    if (script != null && script.job() == null) {
+    if (event.spec() instanceof ScriptRunSpec spec && spec.script().job() == null) {
       return Transition.counted(
-          registry.with(ScriptRules.tracked(run, script, entry.appendedAt())));
+          registry.with(ScriptRules.tracked(run, spec.script(), entry.appendedAt())));
     }
     return Transition.counted(
         trial == null ? registry.with(run) : SearchRules.addTrial(registry, run, trial));

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
@@ -44,7 +45,7 @@ public record Run(
     @Nullable ScriptView script) {
 
   static Run submitted(Submission submission, int priority, RunStatus status) {
-    ScriptSpec script = submission.spec().script();
+
     RunAnnotations annotations =
         new RunAnnotations(
             submission.spec().name(), submission.spec().tags(), null, false, null, null);
@@ -59,7 +60,7 @@ public record Run(
         KeptCheckpoints.NONE,
         SteeringList.NONE,
         false,
-        script == null ? null : ScriptView.of(script));
+        submission.spec().asScript().map(ScriptView::of).orElse(null));
   }
 
   public String id() {
@@ -72,6 +73,11 @@ public record Run(
 
   public RunSpec spec() {
     return submission.spec();
+  }
+
+  /** For code that only a training can reach, such as that for its model. */
+  public TrainingSpec training() {
+    return spec().training();
   }
 
   /** Who has submitted it: the name of a person, or {@link Person#HOST}. */
@@ -111,7 +117,7 @@ public record Run(
 
   /** Returns empty unless it is a script that the cluster runs. */
   public Optional<ScriptJob> job() {
-    return Optional.ofNullable(spec().script()).map(ScriptSpec::job);
+    return spec().asScript().map(ScriptSpec::job);
   }
 
   public boolean hasEnded() {

@@ -6,7 +6,11 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWork;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.ScriptWork;
+import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.script.ScriptView;
 import java.time.Instant;
@@ -54,8 +58,6 @@ public final class RunViews {
       @Nullable StateExplanation reason,
       @Nullable RunError error,
       Detail detail) {
-    ScriptView script = run.script();
-    RunResult result = run.shownResult();
     StateExplanation explained = reason == null ? StateExplanation.of(run) : reason;
     Instant started =
         run.attempts().stream()
@@ -69,10 +71,6 @@ public final class RunViews {
         run.state(),
         run.since(),
         explained.sentence(),
-        run.spec().model(),
-        run.spec().dataset(),
-        run.datasetId(),
-        run.spec().hyperparameters(),
         run.annotations().tags(),
         run.annotations().notes(),
         run.annotations().archived(),
@@ -84,21 +82,35 @@ public final class RunViews {
         run.submission().submittedAt(),
         started,
         run.hasEnded() ? run.since() : null,
-        run.resumeCheckpoint().orElse(null),
-        last(run.steering().requests(), detail.maxSteeringRequests),
-        progress,
-        result == null || detail == Detail.FULL ? result : result.withoutConfusion(),
         error,
         last(run.attempts(), detail.maxAttempts).stream().map(RunViews::attempt).toList(),
         run.submission().origin(),
         run.submission().trial(),
         explained.coded(),
+        run.spec().submittedBy(),
+        work(run, progress, detail));
+  }
+
+  private static RunWork work(Run run, @Nullable RunProgress progress, Detail detail) {
+    ScriptView script = run.script();
+    if (script != null) {
+      return new ScriptWork(detail == Detail.FULL ? script : script.brief());
+    }
+    TrainingSpec training = run.training();
+    RunResult result = run.shownResult();
+    return new TrainingWork(
+        training.model(),
+        training.dataset(),
+        run.datasetId(),
+        training.hyperparameters(),
+        run.resumeCheckpoint().orElse(null),
+        last(run.steering().requests(), detail.maxSteeringRequests),
+        progress,
+        result == null || detail == Detail.FULL ? result : result.withoutConfusion(),
         workers(progress, result),
         progress == null ? null : progress.workerLimit(),
-        run.spec().choice(),
-        run.spec().predict(),
-        run.spec().submittedBy(),
-        script == null || detail == Detail.FULL ? script : script.brief());
+        training.choice(),
+        training.predict());
   }
 
   private static @Nullable Integer workers(

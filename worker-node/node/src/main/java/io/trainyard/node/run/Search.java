@@ -2,7 +2,7 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.contract.team.Person;
@@ -83,7 +83,7 @@ public record Search(
   }
 
   /** Returns the settings of the next trial; call only if there is one. */
-  public RunSpec nextRun() {
+  public TrainingSpec nextRun() {
     return TrialSettingsGenerator.run(spec(), nextNumber(), settings.get(trials.size()))
         .by(spec().run().submittedBy());
   }

@@ -24,7 +24,8 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
   public record Report(int epoch, Score score, double loss, long offset) {}
 
   public static SearchTrial submitted(Run run) {
-    return new SearchTrial(run.id(), run.spec().hyperparameters().epochs(), TreePVector.empty());
+    return new SearchTrial(
+        run.id(), run.training().hyperparameters().epochs(), TreePVector.empty());
   }
 
   /** Returns whether its worker should report the epoch. */

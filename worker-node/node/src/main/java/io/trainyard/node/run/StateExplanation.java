@@ -3,7 +3,6 @@ package io.trainyard.node.run;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunState;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ public record StateExplanation(String sentence, @Nullable CodedReason coded) {
       StateExplanation why = paused.why();
       return why == null ? CodedReason.of(ReasonCode.PAUSED) : why.coded();
     } else if (phase instanceof RunPhase.Tracked) {
-      return ScriptRules.running(Objects.requireNonNull(run.spec().script()));
+      return ScriptRules.running(run.spec().asScript().orElseThrow());
     } else if (phase.state() == RunState.SUCCEEDED) {
       return CodedReason.of(ReasonCode.SUCCEEDED);
     } else if (phase instanceof RunPhase.Cancelled cancelled) {

@@ -1,7 +1,7 @@
 package io.trainyard.node.script;
 
 import io.trainyard.contract.internal.series.LoggedNames;
-import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -89,7 +89,7 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
     return BETWEEN_WORDS.splitAsStream(name).map(word -> word.toLowerCase(Locale.ROOT)).toList();
   }
 
-  public ScriptSeries series(long sequence, List<ScriptSeries.Curve> curves) {
-    return new ScriptSeries(sequence, curves, training, validation);
+  public RunSeries series(long sequence, List<RunSeries.Curve> curves) {
+    return new RunSeries(sequence, curves, training, validation);
   }
 }

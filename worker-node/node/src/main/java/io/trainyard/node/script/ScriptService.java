@@ -5,7 +5,6 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptArchive;
@@ -16,7 +15,6 @@ import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.master.RunErrors;
 import io.trainyard.node.master.SubmissionService;
@@ -101,14 +99,6 @@ public record ScriptService(
       tracker.append(new ScriptEvent.ScriptEnded(runId, end, null));
     }
     return runs.find(runId);
-  }
-
-  @Override
-  public ScriptSeries series(String runId, int max) {
-    Map<String, String> config = Objects.requireNonNull(script(runId).script()).config();
-    telemetry.awaitHistory(runId);
-    SeriesSample sample = telemetry.series(runId);
-    return LossNames.of(sample.names(), config).series(sample.sequence(), sample.curves(max));
   }
 
   @Override

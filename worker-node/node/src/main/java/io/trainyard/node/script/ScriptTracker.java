@@ -2,6 +2,7 @@ package io.trainyard.node.script;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunState;
@@ -11,6 +12,7 @@ import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.node.master.RunRequestAppender;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
@@ -119,5 +121,13 @@ public final class ScriptTracker {
         described.map(ScriptProbe::layers).orElse(List.of()),
         reports.stream().map(Metric.Iteration::network).filter(Objects::nonNull).toList(),
         Objects.requireNonNull(withProgress(run).script()).summary().findings());
+  }
+
+  /** Returns the curves of a script, including all that it has reported so far. */
+  public RunSeries series(Run run, int max) {
+    Map<String, String> config = Objects.requireNonNull(run.script()).config();
+    telemetry.awaitHistory(run.id());
+    SeriesSample sample = telemetry.series(run.id());
+    return LossNames.of(sample.names(), config).series(sample.sequence(), sample.curves(max));
   }
 }

@@ -4,7 +4,7 @@ import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.ResumeRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.Lineage;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchConclusion;
@@ -49,7 +49,7 @@ record FinalRuns(RunRegistry registry, Search search) {
       events.add(submit(DEFAULT, plan.defaultRun(), best, null));
     }
     if (!registry.isIdTaken(id(WINNER)) && !plan.additions().isEmpty()) {
-      RunSpec winner = plan.winner(RepeatCommand.withEpochsLearned(best));
+      TrainingSpec winner = plan.winner(RepeatCommand.withEpochsLearned(best));
       events.add(submit(WINNER, winner, best, new Lineage(best.id(), Lineage.Kind.CLONE)));
     }
     return events;
@@ -85,20 +85,20 @@ record FinalRuns(RunRegistry registry, Search search) {
   }
 
   private Optional<Run> defaultRun(SearchFinal plan) {
-    RunSpec wanted = plan.defaultRun();
+    TrainingSpec wanted = plan.defaultRun();
     return registry
         .newestFirst()
         .filter(run -> run.hasModel() && wanted.dataset().equals(run.datasetId()))
         .filter(
             run ->
-                run.spec().model() == wanted.model()
-                    && run.spec().hyperparameters().equals(wanted.hyperparameters()))
+                run.training().model() == wanted.model()
+                    && run.training().hyperparameters().equals(wanted.hyperparameters()))
         .filter(run -> run.steering().requests().isEmpty() && run.submission().startFrom() == null)
         .filter(run -> run.submission().trial() == null && !run.id().equals(id(WINNER)))
         .findFirst();
   }
 
-  private Submitted submit(String role, RunSpec spec, Run best, @Nullable Lineage parent) {
+  private Submitted submit(String role, TrainingSpec spec, Run best, @Nullable Lineage parent) {
     String name = Objects.requireNonNullElse(best.spec().name(), "1").replaceFirst("\\d+$", role);
     int priority = search.spec().priority();
     return new Submitted(

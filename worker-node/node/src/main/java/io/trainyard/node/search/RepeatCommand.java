@@ -8,10 +8,10 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.Search;
@@ -25,7 +25,7 @@ final class RepeatCommand {
   private RepeatCommand() {}
 
   static String of(Run trial, Search search) {
-    RunSpec spec = trial.spec();
+    TrainingSpec spec = trial.training();
     List<String> words = new ArrayList<>();
     // The encoder decides the model type.
     boolean pretrained = Encoder.inFrontOf(spec.hyperparameters()).isPresent();
@@ -59,7 +59,7 @@ final class RepeatCommand {
 
   /** A trial omits its model type's defaults, but the command starts from those of the dataset. */
   private static boolean followsDataset(HyperparameterDefinition<?> known, Search search) {
-    RunSpec common = search.spec().run();
+    TrainingSpec common = search.spec().run();
     SearchFinal last = search.submission().searchFinal();
     boolean ofPictures =
         last != null
@@ -91,8 +91,8 @@ final class RepeatCommand {
         .steering()
         .latest(SteerKey.EPOCHS)
         .filter(Steering::applied)
-        .map(steering -> trial.spec().hyperparameters().withEpochs(epochs(trial, steering)))
-        .orElse(trial.spec().hyperparameters());
+        .map(steering -> trial.training().hyperparameters().withEpochs(epochs(trial, steering)))
+        .orElse(trial.training().hyperparameters());
   }
 
   private static int epochs(Run trial, Steering steering) {

@@ -186,8 +186,8 @@ public final class SearchViews {
     Map<String, Object> values = new LinkedHashMap<>();
     for (String name : search.spec().space().keySet()) {
       HyperparameterDefinition<?> known = HyperparameterCatalog.find(name).orElseThrow();
-      Hyperparameters settings = run.spec().hyperparameters();
-      values.put(known.key(), settings.get(known, run.spec().model()));
+      Hyperparameters settings = run.training().hyperparameters();
+      values.put(known.key(), settings.get(known, run.training().model()));
     }
     return values;
   }

@@ -138,7 +138,7 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
         run.steering()
             .latest(SteerKey.EPOCHS)
             .map(Steering::value)
-            .orElse((double) run.spec().hyperparameters().epochs());
+            .orElse((double) run.training().hyperparameters().epochs());
     return planned <= last
         ? Optional.empty()
         : Optional.of(new SteerRequested(run.id(), SteerKey.EPOCHS, last));

@@ -15,6 +15,7 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,9 @@ public interface Runs {
    * @param points maximum number of other metrics, within the limits of this interface
    */
   MetricSource metrics(String runId, int points);
+
+  /** Returns the named curves of a training or a script, with at most so many values each. */
+  RunSeries series(String runId, int max);
 
   /** Returns the layers of the run's network with their statistics, and the current findings. */
   RunNetwork network(String runId) throws IOException;

@@ -7,7 +7,6 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.team.Person;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,8 +32,6 @@ public interface Scripts {
   ScriptReceipt report(String runId, ScriptReport report);
 
   RunView end(String runId, ScriptEnd end);
-
-  ScriptSeries series(String runId, int max);
 
   ScriptFile storeFile(String runId, String name, Path content) throws IOException;
 

@@ -197,8 +197,7 @@ public record Exporter(
 
   /** With the weights, the model can predict in a cluster without internet access. */
   private void addWeights(ExportWriter writer, Run run) throws IOException {
-    for (WeightsFile file :
-        Encoder.of(run.spec().hyperparameters()).map(source::storedWeights).orElse(List.of())) {
+    for (WeightsFile file : run.spec().encoder().map(source::storedWeights).orElse(List.of())) {
       writer.addUncompressed(
           ExportIndex.blob(file.sha256()), out -> source.copyBlob(file.sha256(), out));
     }

@@ -56,7 +56,7 @@ public record Importer(Journal journal, ImportDestination destination) {
       for (String id : export.index().runs()) {
         RunView view = validator.validate(id).view();
         runs.add(new CheckedRun(id, view.submittedAt()));
-        Encoder.of(view.hyperparameters()).ifPresent(encoders::add);
+        view.work().encoder().ifPresent(encoders::add);
         checkHistory(export, id);
       }
       importWeights(export, encoders);

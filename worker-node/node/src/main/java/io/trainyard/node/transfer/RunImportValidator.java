@@ -140,10 +140,7 @@ final class RunImportValidator {
     require(view.reason().length() <= MAX_REASON_LENGTH, "has a run whose reason is too long");
     require(view.attempts().size() <= MAX_LIST_SIZE, "has a run with too many attempts");
     require(view.steering().size() <= MAX_LIST_SIZE, "has a run with too many steering changes");
-    require(
-        view.script() == null
-            || (run.blobId() == null && view.checkpoint() == null && view.datasetId() == null),
-        "has a script with a model or a dataset");
+    require(view.script() == null || run.blobId() == null, "has a script with a model");
     requireHash(view.datasetId());
     requireHash(run.blobId());
     Checkpoint checkpoint = view.checkpoint();
@@ -176,7 +173,7 @@ final class RunImportValidator {
           blobKind(view) == BlobKind.MODEL ? ModelFile.check(copy) : readCheckpoint(copy);
       RunResult result = view.result();
       boolean fits =
-          provenance.model() == view.model()
+          provenance.model() == view.training().model()
               && (result == null || result.parameters() == provenance.layout().parameterCount());
       require(fits, "has a run with the model of another one");
     } catch (InvalidExportException e) {

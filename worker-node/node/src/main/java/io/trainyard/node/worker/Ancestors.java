@@ -22,11 +22,12 @@ record Ancestors(RunRegistry registry) {
 
   /** The rates of another optimizer have another scale, so its failures say nothing. */
   FailedSettings failuresOf(Run run) {
+    String optimizer = optimizerOf(run).orElse("");
     return new FailedSettings(
         Stream.iterate(parentOf(run), Optional::isPresent, it -> it.flatMap(this::parentOf))
             .limit(MAX_GENERATIONS)
             .flatMap(Optional::stream)
-            .filter(ancestor -> optimizerOf(ancestor).equals(optimizerOf(run)))
+            .filter(ancestor -> optimizerOf(ancestor).filter(optimizer::equals).isPresent())
             .flatMap(Ancestors::failures)
             .toList());
   }
@@ -35,13 +36,17 @@ record Ancestors(RunRegistry registry) {
     return Optional.ofNullable(run.submission().parent()).flatMap(it -> registry.find(it.runId()));
   }
 
-  private static String optimizerOf(Run run) {
-    return run.spec().hyperparameters().get(HyperparameterCatalog.OPTIMIZER, run.spec().model());
+  private static Optional<String> optimizerOf(Run run) {
+    return run.spec()
+        .asTraining()
+        .map(
+            training ->
+                training.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, training.model()));
   }
 
   /** A run that was only too short has not failed. */
   private static Stream<Failure> failures(Run run) {
-    Hyperparameters submitted = run.spec().hyperparameters();
+    Hyperparameters submitted = run.training().hyperparameters();
     Hyperparameters last =
         run.steering().plan().stream()
             .filter(steering -> steering.key() == SteerKey.LEARNING_RATE && steering.applied())

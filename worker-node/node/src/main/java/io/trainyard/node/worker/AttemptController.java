@@ -8,6 +8,7 @@ import io.trainyard.contract.journal.JournalEvent.SteerApplied;
 import io.trainyard.contract.journal.JournalEvent.TrialReported;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.score.Score;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.RunPhase;
@@ -77,7 +78,7 @@ final class AttemptController implements TrainingSessionListener {
     this.ownership = ownership;
     this.onEnd = onEnd;
     this.terminalEvents = new TerminalEvents(ownership);
-    this.script = attemptSpec.spec().script() != null;
+    this.script = attemptSpec.spec() instanceof ScriptRunSpec;
     this.session = context.dependencies().backend().start(attemptSpec, this);
   }
 

@@ -3,7 +3,9 @@ package io.trainyard.node.worker;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.engine.diagnosis.FailedSettings;
@@ -49,7 +51,7 @@ public record AttemptSpec(
     List<Checkpoint> newestFirst = new ArrayList<>(run.checkpoints().kept());
     Collections.reverse(newestFirst);
     // The permission was checked for the journal's run, so a task must not decide what runs.
-    boolean script = run.isScript() || task.spec().script() != null;
+    boolean script = run.isScript() || task.spec() instanceof ScriptRunSpec;
     return new AttemptSpec(
         task.runId(),
         task.attempt(),
@@ -62,5 +64,10 @@ public record AttemptSpec(
         task.earlier(),
         task.continuedEpoch(),
         failed);
+  }
+
+  /** For the backend that trains, which gets no scripts. */
+  public TrainingSpec training() {
+    return spec.training();
   }
 }

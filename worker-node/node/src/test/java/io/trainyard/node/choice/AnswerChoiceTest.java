@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class AnswerChoiceTest {
 
   @Test
   void classesHaveNoExpectedValues() {
-    RunSpec run =
+    TrainingSpec run =
         TaskRequest.ofDataset("data")
             .withAdditional(Map.of("answer", "expected"))
             .toSpec(ModelType.MLP);

@@ -15,8 +15,8 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.detection.DetectorMemory;
 import io.trainyard.node.testing.SampleRecords;
 import java.io.IOException;
@@ -88,8 +88,8 @@ class DetectorRecipesTest {
     TrainingData data = boxes(448, 3);
     List<Hyperparameters> recipes = new DetectorRecipes(data, GivenSettings.NONE).all();
 
-    RunSpec quick = timed("quick", data);
-    RunSpec best = timed("best", data);
+    TrainingSpec quick = timed("quick", data);
+    TrainingSpec best = timed("best", data);
 
     assertThat(resolution(quick.hyperparameters())).isEqualTo(resolution(recipes.get(0)));
     assertThat(resolution(best.hyperparameters()))
@@ -104,7 +104,7 @@ class DetectorRecipesTest {
     TrainingData data = boxes(448, 3);
     Map<String, Object> given = Map.of("time", time, "resolution", 1008);
 
-    RunSpec run = complete(TaskRequest.DEFAULTS.withAdditional(given), data);
+    TrainingSpec run = complete(TaskRequest.DEFAULTS.withAdditional(given), data);
 
     check(data, run.hyperparameters());
     assertThat(resolution(run.hyperparameters())).isEqualTo(1008);
@@ -130,8 +130,8 @@ class DetectorRecipesTest {
   @Test
   void aCloneWithAnotherResolutionGetsABatchThatFits() throws IOException {
     TrainingData data = boxes(448, 3);
-    RunSpec parent = complete(TaskRequest.DEFAULTS, data);
-    RunSpec clone = cloneOf(parent, List.of(), Map.of("resolution", 896), data);
+    TrainingSpec parent = complete(TaskRequest.DEFAULTS, data);
+    TrainingSpec clone = cloneOf(parent, List.of(), Map.of("resolution", 896), data);
 
     check(data, clone.hyperparameters());
     assertThat(clone.hyperparameters().batchSize())
@@ -141,17 +141,20 @@ class DetectorRecipesTest {
   @Test
   void aDetectorFromBeforeTilesGetsThemWithMoreTime() throws IOException {
     TrainingData data = boxes(672, 3);
-    RunSpec old =
+    TrainingSpec old =
         TaskRequest.DEFAULTS.toSpec(
             ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP, data.view()));
 
-    RunSpec clone = cloneOf(old, null, Map.of("time", "best"), data);
+    TrainingSpec clone = cloneOf(old, null, Map.of("time", "best"), data);
 
     assertThat(resolution(clone.hyperparameters())).isGreaterThan(672);
   }
 
-  private static RunSpec cloneOf(
-      RunSpec parent, @Nullable List<String> given, Map<String, Object> changed, TrainingData data)
+  private static TrainingSpec cloneOf(
+      TrainingSpec parent,
+      @Nullable List<String> given,
+      Map<String, Object> changed,
+      TrainingData data)
       throws IOException {
     CloneRequest changes = Json.read(Json.bytes(changed), CloneRequest.class);
     Hyperparameters own = parent.hyperparameters();
@@ -207,9 +210,10 @@ class DetectorRecipesTest {
   @Test
   void aCloneOfATrialKeepsItsResolution() throws IOException {
     TrainingData data = boxes(448, 3);
-    RunSpec trial = complete(TaskRequest.DEFAULTS.withAdditional(Map.of("resolution", 896)), data);
+    TrainingSpec trial =
+        complete(TaskRequest.DEFAULTS.withAdditional(Map.of("resolution", 896)), data);
 
-    RunSpec clone = cloneOf(trial, null, Map.of("optimizer", "adamw"), data);
+    TrainingSpec clone = cloneOf(trial, null, Map.of("optimizer", "adamw"), data);
 
     assertThat(resolution(clone.hyperparameters())).isEqualTo(896);
   }
@@ -232,11 +236,11 @@ class DetectorRecipesTest {
     return data.defaults(ModelType.MLP, GivenSettings.ofTrials(TaskRequest.DEFAULTS, space));
   }
 
-  private static RunSpec timed(String time, TrainingData data) {
+  private static TrainingSpec timed(String time, TrainingData data) {
     return complete(TaskRequest.DEFAULTS.withAdditional(Map.of("time", time)), data);
   }
 
-  private static RunSpec complete(TaskRequest request, TrainingData data) {
+  private static TrainingSpec complete(TaskRequest request, TrainingData data) {
     return new FakeResources().settings().complete(null, request, GivenSettings.of(request), data);
   }
 

@@ -3,8 +3,8 @@ package io.trainyard.node.choice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ class FineTuningChoiceTest {
 
   @Test
   void textsGetTheRecipeAndTheEncoderOfTheirLanguage() {
-    RunSpec run = run(ExampleData.table(2000, false), Map.of());
+    TrainingSpec run = run(ExampleData.table(2000, false), Map.of());
     assertThat(run.hyperparameters().additional())
         .containsEntry("encoder", "multilingual-minilm")
         .containsEntry("optimizer", "adamw")
@@ -86,11 +86,11 @@ class FineTuningChoiceTest {
     return Objects.requireNonNull(settings.defaults(data).expected()).fineTuningSeconds();
   }
 
-  private RunSpec run(TrainingData data, Map<String, Object> more) {
+  private TrainingSpec run(TrainingData data, Map<String, Object> more) {
     Map<String, Object> given = new HashMap<>(more);
     given.put("fineTune", true);
     TaskRequest request = TaskRequest.ofDataset("data").withAdditional(given);
-    RunSpec run = settings.complete(null, request, GivenSettings.of(request), data);
+    TrainingSpec run = settings.complete(null, request, GivenSettings.of(request), data);
     DatasetCompatibility.check(run, data);
     return run;
   }

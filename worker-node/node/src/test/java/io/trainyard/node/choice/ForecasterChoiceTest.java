@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchRequest;
 import java.util.Map;
 import java.util.Objects;
@@ -17,10 +17,10 @@ class ForecasterChoiceTest {
 
   private final FakeResources cluster = new FakeResources();
 
-  private RunSpec run(TrainingData data, Map<String, Object> given) {
+  private TrainingSpec run(TrainingData data, Map<String, Object> given) {
     TaskRequest request =
         new TaskRequest("data", null, null, null, null, null, null, null, null, given);
-    RunSpec spec = cluster.settings().complete(null, request, GivenSettings.of(request), data);
+    TrainingSpec spec = cluster.settings().complete(null, request, GivenSettings.of(request), data);
     DatasetCompatibility.check(spec, data);
     return spec;
   }
@@ -30,7 +30,7 @@ class ForecasterChoiceTest {
     SearchRequest search =
         new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS);
 
-    RunSpec trial =
+    TrainingSpec trial =
         cluster.settings().complete(null, search.common(), GivenSettings.of(search), SALES);
 
     assertThat(Encoder.of(run(SALES, Map.of()).hyperparameters())).contains(Encoder.CHRONOS_2);
@@ -49,7 +49,7 @@ class ForecasterChoiceTest {
         new TaskRequest("data", null, null, null, null, null, null, null, null, given);
     SearchRequest search =
         new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, common);
-    RunSpec trial = cluster.settings().complete(null, common, GivenSettings.of(search), SALES);
+    TrainingSpec trial = cluster.settings().complete(null, common, GivenSettings.of(search), SALES);
     return new SearchFinalChoice(cluster.settings(), SALES)
         .of(search, search.toSpec(trial, SALES.view().id()))
         .flatMap(last -> Encoder.of(last.defaultRun().hyperparameters()));
@@ -59,7 +59,7 @@ class ForecasterChoiceTest {
   void withoutANetworkTheChoiceSaysWhatIsMissing() {
     cluster.offline = true;
 
-    RunSpec spec = run(SALES, Map.of());
+    TrainingSpec spec = run(SALES, Map.of());
 
     assertThat(Encoder.of(spec.hyperparameters())).isEmpty();
     assertThat(Objects.requireNonNull(spec.choice()).reason())

@@ -11,8 +11,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
@@ -152,7 +152,7 @@ class IdleSettingsIT {
     float[] weights = trained(parent.toSpec(model), data);
     for (String key : proposed.keySet()) {
       Remedy one = Remedy.cloneWith(Map.of(key, proposed.get(key)));
-      RunSpec clone = one.cloneRequest().orElseThrow().over(parent).toSpec(model);
+      TrainingSpec clone = one.cloneRequest().orElseThrow().over(parent).toSpec(model);
 
       DatasetCompatibility.check(clone, data);
       assertThat(new IdleSettings(clone, List.of(key), data).warnings()).as(key).isEmpty();
@@ -162,7 +162,7 @@ class IdleSettingsIT {
     }
   }
 
-  private static Diagnosis diagnosis(RunSpec run, TrainingData data) throws IOException {
+  private static Diagnosis diagnosis(TrainingSpec run, TrainingData data) throws IOException {
     return new Diagnosis(job(run, data), data.usualFor(run));
   }
 
@@ -172,7 +172,7 @@ class IdleSettingsIT {
       throws IOException {
     TrainingData data = data(dataset);
     String base = "epochs=2;batchSize=8;" + network;
-    RunSpec usual = run(model, base);
+    TrainingSpec usual = run(model, base);
     float[] weights = trained(usual, data);
     List<String> applicable =
         SettingApplicability.of(data).stream()
@@ -193,7 +193,7 @@ class IdleSettingsIT {
               || (key.equals("units") && model == ModelType.CNN && network.startsWith("layers"));
       if (applicable.contains(key) && !misfits && !network.contains(change)) {
         TaskRequest inherited = request(base, TaskRequest.class);
-        RunSpec clone = request(change, CloneRequest.class).over(inherited).toSpec(model);
+        TrainingSpec clone = request(change, CloneRequest.class).over(inherited).toSpec(model);
         boolean warns = !new IdleSettings(clone, List.of(key), data).warnings().isEmpty();
 
         assertThat(Arrays.equals(trained(clone, data), weights))
@@ -227,7 +227,7 @@ class IdleSettingsIT {
       String dataset, ModelType model, String settings, @Nullable SettingNote expected)
       throws IOException {
     TaskRequest request = request(settings, TaskRequest.class);
-    RunSpec run = request.toSpec(model);
+    TrainingSpec run = request.toSpec(model);
 
     assertThat(new IdleSettings(run, GivenKeys.of(true, request), data(dataset)).warnings())
         .isEqualTo(Stream.ofNullable(expected).map(SettingNote::reason).toList());
@@ -242,7 +242,7 @@ class IdleSettingsIT {
     };
   }
 
-  private static RunSpec run(ModelType model, String settings) throws IOException {
+  private static TrainingSpec run(ModelType model, String settings) throws IOException {
     return request(settings, TaskRequest.class).toSpec(model);
   }
 
@@ -255,7 +255,7 @@ class IdleSettingsIT {
     return Json.read(Json.bytes(fields), type);
   }
 
-  private static TrainingJob job(RunSpec run, TrainingData data) throws IOException {
+  private static TrainingJob job(TrainingSpec run, TrainingData data) throws IOException {
     InMemorySplitData heldOut = noise(data, 2);
     Hyperparameters settings = run.hyperparameters();
     return TrainingJob.of(
@@ -274,7 +274,7 @@ class IdleSettingsIT {
     return new InMemorySplitData(chunks);
   }
 
-  private static float[] trained(RunSpec run, TrainingData data) throws IOException {
+  private static float[] trained(TrainingSpec run, TrainingData data) throws IOException {
     TrainingJob job = job(run, data);
     var finished =
         (TrainingOutcome.Finished)

@@ -10,8 +10,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.QuickRun;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +44,7 @@ class PictureDefaultsTest {
   @CsvSource({"625, 24", "3750, 40", "3750, 41", "20000, 80", "625, 81", "60000, 160"})
   void theLayersFitAllSizesOfTheRecipe(int items, int side) {
     TrainingData data = ExampleData.pictures(items, side, 3);
-    RunSpec run = run(CNN, TaskRequest.DEFAULTS, data);
+    TrainingSpec run = run(CNN, TaskRequest.DEFAULTS, data);
 
     DatasetCompatibility.check(run, data);
 
@@ -73,7 +73,7 @@ class PictureDefaultsTest {
   @ParameterizedTest
   @CsvSource({"1, 0.1, 0.0625", "20, 2, 0.125", "5000, 10, 0.125"})
   void theWarmUpAndTheShiftFollowTheGivenEpochs(int epochs, double warmUp, double shift) {
-    RunSpec run = run(CNN, TaskRequest.DEFAULTS.withEpochs(epochs), LIKE_CIFAR);
+    TrainingSpec run = run(CNN, TaskRequest.DEFAULTS.withEpochs(epochs), LIKE_CIFAR);
 
     assertThat(run.hyperparameters().additional())
         .containsEntry("warmupEpochs", warmUp)
@@ -96,8 +96,8 @@ class PictureDefaultsTest {
   @Test
   void mirrorsOnlySymmetricPicturesAndSaysHowToOverruleThat() {
     TrainingData symmetric = new TrainingData(LIKE_CIFAR.view(), LIKE_CIFAR.manifest(), () -> true);
-    RunSpec mirrored = run(CNN, TaskRequest.DEFAULTS, symmetric);
-    RunSpec plain = run(null, TaskRequest.DEFAULTS, LIKE_CIFAR);
+    TrainingSpec mirrored = run(CNN, TaskRequest.DEFAULTS, symmetric);
+    TrainingSpec plain = run(null, TaskRequest.DEFAULTS, LIKE_CIFAR);
 
     assertThat(mirrored.hyperparameters().additional()).containsEntry("mirror", true);
     assertThat(reason(mirrored)).contains("`--mirror false`");
@@ -150,7 +150,7 @@ class PictureDefaultsTest {
   @ParameterizedTest
   @EnumSource
   void mnistGetsACosineAlsoBeforeItIsStored(ModelType model) {
-    RunSpec waiting = settings.complete(model, TaskRequest.DEFAULTS, GivenSettings.NONE, null);
+    TrainingSpec waiting = settings.complete(model, TaskRequest.DEFAULTS, GivenSettings.NONE, null);
 
     assertThat(waiting.hyperparameters().additional()).containsEntry("schedule", "cosine");
     assertThat(run(model, TaskRequest.DEFAULTS, LIKE_MNIST)).isEqualTo(waiting);
@@ -169,7 +169,7 @@ class PictureDefaultsTest {
   void ownLayersOnATableAreAPlainNetwork() {
     TaskRequest request = TaskRequest.DEFAULTS.withAdditional(Map.of("layers", "dense 8, relu"));
 
-    RunSpec run = run(null, request, ExampleData.table(500));
+    TrainingSpec run = run(null, request, ExampleData.table(500));
 
     assertThat(run.hyperparameters().get(HyperparameterCatalog.RECIPE, MLP)).isEqualTo("plain");
   }
@@ -178,12 +178,12 @@ class PictureDefaultsTest {
     return run(CNN, TaskRequest.DEFAULTS.withAdditional(given), data).hyperparameters();
   }
 
-  private RunSpec run(@Nullable ModelType model, TaskRequest request, TrainingData data) {
+  private TrainingSpec run(@Nullable ModelType model, TaskRequest request, TrainingData data) {
     GivenSettings given = GivenSettings.of(request);
     return settings.fitToFreeComputers(settings.complete(model, request, given, data), given, data);
   }
 
-  private static String reason(RunSpec run) {
+  private static String reason(TrainingSpec run) {
     return Objects.requireNonNull(run.choice()).reason();
   }
 }

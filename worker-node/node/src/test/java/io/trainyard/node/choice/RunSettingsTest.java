@@ -9,8 +9,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.node.master.OnDemandResources;
 import java.util.List;
@@ -27,23 +27,25 @@ class RunSettingsTest {
 
   private final FakeResources cluster = new FakeResources();
 
-  private RunSpec run(@Nullable ModelType model, TrainingData data, Map<String, Object> given) {
+  private TrainingSpec run(
+      @Nullable ModelType model, TrainingData data, Map<String, Object> given) {
     TaskRequest request =
         new TaskRequest("data", null, null, null, null, null, null, null, null, given);
-    RunSpec spec = cluster.settings().complete(model, request, GivenSettings.of(request), data);
+    TrainingSpec spec =
+        cluster.settings().complete(model, request, GivenSettings.of(request), data);
     DatasetCompatibility.check(spec, data);
     return spec;
   }
 
-  private RunSpec chosen(TrainingData data) {
+  private TrainingSpec chosen(TrainingData data) {
     return run(null, data, Map.of());
   }
 
-  private static String kind(RunSpec spec) {
+  private static String kind(TrainingSpec spec) {
     return Encoder.of(spec.hyperparameters()).map(Encoder::key).orElse(spec.model().name());
   }
 
-  private static String reason(RunSpec spec) {
+  private static String reason(TrainingSpec spec) {
     return Objects.requireNonNull(spec.choice()).reason();
   }
 
@@ -62,7 +64,7 @@ class RunSettingsTest {
   })
   void choosesForPicturesByTheirNumberAndKind(
       long items, int side, int channels, String kind, String codes) {
-    RunSpec spec = chosen(ExampleData.pictures(items, side, channels));
+    TrainingSpec spec = chosen(ExampleData.pictures(items, side, channels));
 
     assertThat(kind(spec)).isEqualTo(kind);
     assertThat(Objects.requireNonNull(spec.choice()).codedReasons())
@@ -142,7 +144,7 @@ class RunSettingsTest {
 
   @Test
   void aGivenNumberOfFoldsWins() {
-    RunSpec one = run(null, ExampleData.table(100), Map.of("folds", 1));
+    TrainingSpec one = run(null, ExampleData.table(100), Map.of("folds", 1));
 
     assertThat(one.hyperparameters().additional()).doesNotContainKey("folds");
     assertThat(reason(one)).doesNotContain("folds");
@@ -198,7 +200,7 @@ class RunSettingsTest {
     SearchRequest search =
         new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS);
 
-    RunSpec trial =
+    TrainingSpec trial =
         cluster
             .settings()
             .complete(null, search.common(), GivenSettings.of(search), ExampleData.table(1000));
@@ -234,7 +236,7 @@ class RunSettingsTest {
     now.workers = workersUp;
     now.threads = workersUp == 0 ? ClusterThreads.of(List.of()) : cluster.threads;
 
-    RunSpec planned =
+    TrainingSpec planned =
         new RunSettings(new OnDemandResources(now, 2))
             .complete(null, request, GivenSettings.of(request), photos);
 
@@ -246,7 +248,7 @@ class RunSettingsTest {
   @Test
   void threadsChangeTheTimeButNotTheSettings() {
     TrainingData photos = ExampleData.pictures(5000, 224, 3);
-    RunSpec onTwo = chosen(photos);
+    TrainingSpec onTwo = chosen(photos);
 
     cluster.threads = new ClusterThreads(16, 16, 16);
 
@@ -285,7 +287,7 @@ class RunSettingsTest {
 
   @Test
   void givenSettingsWinOverThoseOfTheChoice() {
-    RunSpec spec =
+    TrainingSpec spec =
         run(null, ExampleData.drawings(100), Map.of("encoder", "resnet18", "units", List.of(7)));
 
     assertThat(kind(spec)).isEqualTo("resnet18");
@@ -295,8 +297,8 @@ class RunSettingsTest {
 
   @Test
   void aGivenModelTypeGetsAnEncoderOnlyOnRequest() {
-    RunSpec plain = run(ModelType.MLP, ExampleData.pictures(150, 32, 3), Map.of());
-    RunSpec head = run(ModelType.MLP, PHOTOS, Map.of("encoder", "resnet18"));
+    TrainingSpec plain = run(ModelType.MLP, ExampleData.pictures(150, 32, 3), Map.of());
+    TrainingSpec head = run(ModelType.MLP, PHOTOS, Map.of("encoder", "resnet18"));
 
     assertThat(kind(plain)).isEqualTo("MLP");
     assertThat(head.choice()).isNull();

@@ -7,8 +7,8 @@ import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.choice.SharingGain.Part;
 import io.trainyard.node.choice.SharingGain.Times;
 import java.util.Collections;
@@ -112,9 +112,9 @@ class SharingGainTest {
     assertThat(Objects.requireNonNull(usual.quick()).hyperparameters().epochs()).isLessThan(7);
   }
 
-  private RunSpec run(TaskRequest request) {
+  private TrainingSpec run(TaskRequest request) {
     GivenSettings given = GivenSettings.of(request);
-    RunSpec spec = cluster.settings().complete(ModelType.CNN, request, given, PICTURES);
+    TrainingSpec spec = cluster.settings().complete(ModelType.CNN, request, given, PICTURES);
     return cluster.settings().fitToFreeComputers(spec, given, PICTURES);
   }
 

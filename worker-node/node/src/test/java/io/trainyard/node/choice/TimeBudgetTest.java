@@ -10,8 +10,8 @@ import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +30,14 @@ class TimeBudgetTest {
 
   @Test
   void moreTimeBuysAWiderNetworkThatStillGetsItsEpochs() {
-    List<RunSpec> runs =
+    List<TrainingSpec> runs =
         Stream.of("1m", "8m", "40m", "5h").map(time -> run(null, time, LIKE_CIFAR)).toList();
 
     assertThat(runs)
         .extracting(run -> parameters(run, LIKE_CIFAR))
         .isSorted()
         .doesNotHaveDuplicates();
-    for (RunSpec run : runs.subList(1, runs.size())) {
+    for (TrainingSpec run : runs.subList(1, runs.size())) {
       long budget = TimeText.secondsOf(run.hyperparameters());
       assertThat(TrainingTime.on(LIKE_CIFAR, cluster).seconds(CNN, run.hyperparameters()))
           .isBetween(budget * 3 / 4, budget);
@@ -47,10 +47,10 @@ class TimeBudgetTest {
 
   @Test
   void moreComputersBuyAWiderNetworkInTheSameTime() {
-    RunSpec alone = run(null, "10m", LIKE_CIFAR);
+    TrainingSpec alone = run(null, "10m", LIKE_CIFAR);
     cluster.free = new FreeComputers(Collections.nCopies(10, 2), 100);
 
-    RunSpec shared = run(null, "10m", LIKE_CIFAR);
+    TrainingSpec shared = run(null, "10m", LIKE_CIFAR);
 
     assertThat(parameters(shared, LIKE_CIFAR)).isGreaterThan(2 * parameters(alone, LIKE_CIFAR));
     assertThat(shared.hyperparameters().additional()).containsEntry("time", "10m");
@@ -59,9 +59,9 @@ class TimeBudgetTest {
   @Test
   void manyComputersGetAWiderNetworkOnlyWithTheEpochsThatMakeUpForStaleResults() {
     cluster.free = new FreeComputers(Collections.nCopies(10, 2), 100);
-    RunSpec standard = run(null, "standard", LIKE_CIFAR);
+    TrainingSpec standard = run(null, "standard", LIKE_CIFAR);
 
-    List<RunSpec> wider =
+    List<TrainingSpec> wider =
         IntStream.rangeClosed(1, 20)
             .mapToObj(i -> run(null, 15 * i + "s", LIKE_CIFAR))
             .filter(run -> parameters(run, LIKE_CIFAR) > parameters(standard, LIKE_CIFAR))
@@ -76,7 +76,7 @@ class TimeBudgetTest {
 
   @Test
   void aFasterProcessorBuysAWiderNetworkAndShortensTheOfferedTimes() {
-    RunSpec slow = run(null, "10m", LIKE_CIFAR);
+    TrainingSpec slow = run(null, "10m", LIKE_CIFAR);
     long best = TimeText.secondsOf(run(null, "best", LIKE_CIFAR).hyperparameters());
     cluster.speed = 3;
 
@@ -88,7 +88,7 @@ class TimeBudgetTest {
 
   @Test
   void quickAndBestBecomeTimesAroundThatOfTheStandardRun() {
-    RunSpec standard = run(null, "standard", LIKE_CIFAR);
+    TrainingSpec standard = run(null, "standard", LIKE_CIFAR);
     long seconds = TrainingTime.on(LIKE_CIFAR, cluster).seconds(CNN, standard.hyperparameters());
 
     assertThat(standard.hyperparameters().additional()).doesNotContainKey("time");
@@ -126,7 +126,7 @@ class TimeBudgetTest {
   void otherNetworksTrainLongerWithAFallingRateAndSayIfTheyEndSooner() {
     TrainingData few = ExampleData.drawings(2000);
 
-    RunSpec run = run(LSTM, "5h", few);
+    TrainingSpec run = run(LSTM, "5h", few);
 
     assertThat(run.hyperparameters().additional())
         .containsEntry("schedule", "cosine")
@@ -143,7 +143,7 @@ class TimeBudgetTest {
             ExampleData.forecast(),
             ExampleData.pictures(300, 224, 3),
             ExampleData.recordings(200, 100))) {
-      RunSpec run = run(null, "30m", data);
+      TrainingSpec run = run(null, "30m", data);
 
       assertThat(run).isEqualTo(run(null, TaskRequest.DEFAULTS, data));
       assertThat(notes(run, data, "time")).containsExactly(SettingNote.IDLE_TIME.code());
@@ -152,7 +152,7 @@ class TimeBudgetTest {
 
   @Test
   void theTimeWinsOverGivenEpochsWithAWarning() {
-    RunSpec run =
+    TrainingSpec run =
         run(
             null,
             TaskRequest.DEFAULTS.withEpochs(1).withAdditional(Map.of("time", "40m")),
@@ -186,7 +186,7 @@ class TimeBudgetTest {
   @ValueSource(ints = {1000, 5000, 20_000, 60_000})
   void theTimeOfTheStandardRunGivesItsNetwork(int pictures) {
     TrainingData data = ExampleData.pictures(pictures, 32, 3);
-    RunSpec standard = run(CNN, "standard", data);
+    TrainingSpec standard = run(CNN, "standard", data);
     long seconds = TrainingTime.on(data, cluster).seconds(CNN, standard.hyperparameters());
 
     assertThat(parameters(run(CNN, seconds + "s", data), data))
@@ -202,22 +202,22 @@ class TimeBudgetTest {
         .hasMessageContaining("minutes of the whole search");
   }
 
-  private RunSpec run(@Nullable ModelType model, String time, TrainingData data) {
+  private TrainingSpec run(@Nullable ModelType model, String time, TrainingData data) {
     return run(model, TaskRequest.DEFAULTS.withAdditional(Map.of("time", time)), data);
   }
 
-  private RunSpec run(@Nullable ModelType model, TaskRequest request, TrainingData data) {
+  private TrainingSpec run(@Nullable ModelType model, TaskRequest request, TrainingData data) {
     GivenSettings given = GivenSettings.of(request);
-    RunSpec run = cluster.settings().complete(model, request, given, data);
+    TrainingSpec run = cluster.settings().complete(model, request, given, data);
     DatasetCompatibility.check(run, data);
     return cluster.settings().fitToFreeComputers(run, given, data);
   }
 
-  private static long parameters(RunSpec run, TrainingData data) {
+  private static long parameters(TrainingSpec run, TrainingData data) {
     return data.layout(run.model(), run.hyperparameters()).parameterCount();
   }
 
-  private static List<String> notes(RunSpec run, TrainingData data, String... given) {
+  private static List<String> notes(TrainingSpec run, TrainingData data, String... given) {
     return new IdleSettings(run, List.of(given), data)
         .warnings().stream().map(CodedReason::code).toList();
   }

@@ -10,7 +10,7 @@ import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.run.RunScenario;
 import java.util.List;
 import java.util.Objects;
@@ -66,7 +66,7 @@ class TrainingTimeTest {
   private static FakeResources after(Hyperparameters settings, ComputerWork... computers) {
     RunScenario scenario = new RunScenario();
     var owner = scenario.worker("worker-1");
-    RunSpec spec = RunSpec.of(ModelType.MLP, "own", settings, null, List.of());
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "own", settings, null, List.of());
     scenario
         .then(Submitted.of("a", spec, "hash"))
         .opened("a", 1)

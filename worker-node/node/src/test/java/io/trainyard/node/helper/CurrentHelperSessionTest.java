@@ -6,7 +6,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
@@ -32,7 +32,8 @@ class CurrentHelperSessionTest {
       new RunToHelp(
           "run",
           1,
-          RunSpec.of(ModelType.MLP, "data", Hyperparameters.of(4, 8, 0.001, 5), null, List.of(), 2),
+          TrainingSpec.of(
+              ModelType.MLP, "data", Hyperparameters.of(4, 8, 0.001, 5), null, List.of(), 2),
           "data");
 
   private final AtomicLong clock = new AtomicLong();
@@ -86,7 +87,7 @@ class CurrentHelperSessionTest {
   }
 
   private HelperTraining smallTraining() {
-    Hyperparameters settings = RUN.spec().hyperparameters();
+    Hyperparameters settings = RUN.spec().training().hyperparameters();
     Network network =
         Network.initialise(
             NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, settings), settings);

@@ -6,8 +6,8 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
@@ -128,7 +128,7 @@ class HelperIT {
   }
 
   private HelperSession helper(String runId, WorkerExchange exchange) {
-    RunSpec spec = RunSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
     return new HelperSession(
         new RunToHelp(runId, 1, spec, "data"),
         "worker-2",

@@ -3,7 +3,7 @@ package io.trainyard.node.helper;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
@@ -70,7 +70,7 @@ final class LargeRunMain implements TrainingListener {
   }
 
   private static void help(WorkerExchange exchange) {
-    RunSpec spec = RunSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), 2);
     HelperTraining.Loader trainings =
         HelperTraining.inEngine(
             (run, window, stopped) ->

@@ -7,7 +7,7 @@ import io.trainyard.contract.journal.JournalEvent.Claimed;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.Owner;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.run.RunScenario;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,9 +57,10 @@ class RunToHelpTest {
 
   @Test
   void helpsARunOnItsOwnCoresThatAsksForWorkers() {
-    RunSpec usual = RunScenario.spec();
-    RunSpec two =
-        RunSpec.of(usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 2);
+    TrainingSpec usual = RunScenario.spec();
+    TrainingSpec two =
+        TrainingSpec.of(
+            usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 2);
     scenario
         .then(Submitted.of("b", two, "hash"))
         .then(new AttemptOpened("b", 1, "worker-2", "dataset"))
@@ -95,9 +96,10 @@ class RunToHelpTest {
   @Test
   void leavesRunsThatPauseOrWantOneWorker() {
     scenario.running("a", first).then(new PauseRequested("a", null));
-    RunSpec usual = RunScenario.spec();
-    RunSpec alone =
-        RunSpec.of(usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 1);
+    TrainingSpec usual = RunScenario.spec();
+    TrainingSpec alone =
+        TrainingSpec.of(
+            usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 1);
     scenario
         .then(Submitted.of("b", alone, "hash"))
         .then(new AttemptOpened("b", 1, "worker-2", "dataset"))

@@ -18,6 +18,7 @@ import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.node.service.MetricSource;
 import io.trainyard.node.service.Runs;
 import java.util.List;
@@ -163,6 +164,11 @@ record FakeRuns(FakeBackend backend) implements Runs {
   @Override
   public MetricSource metrics(String runId, int points) {
     return metricSource("metrics " + runId + " " + points);
+  }
+
+  @Override
+  public RunSeries series(String runId, int max) {
+    return backend.answer("series " + runId, Route.RUN_SERIES, RunSeries.class);
   }
 
   private MetricSource metricSource(String request) {

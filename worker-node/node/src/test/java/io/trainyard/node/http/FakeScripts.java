@@ -8,7 +8,6 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.service.Scripts;
 import java.io.IOException;
@@ -30,11 +29,6 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   @Override
   public RunView end(String runId, ScriptEnd end) {
     return backend.answer("end " + runId, Route.SCRIPT_END, RunView.class);
-  }
-
-  @Override
-  public ScriptSeries series(String runId, int max) {
-    return backend.answer("series " + runId, Route.SCRIPT_SERIES, ScriptSeries.class);
   }
 
   @Override

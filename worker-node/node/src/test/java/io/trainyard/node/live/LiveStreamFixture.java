@@ -15,7 +15,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.messaging.Journal;
@@ -57,8 +57,8 @@ final class LiveStreamFixture implements AutoCloseable {
   }
 
   void submitted(String runId) throws Exception {
-    RunSpec spec =
-        RunSpec.of(
+    TrainingSpec spec =
+        TrainingSpec.of(
             ModelType.MLP, "mnist", Hyperparameters.defaultsOf(ModelType.MLP), null, List.of());
     append(Submitted.of(runId, spec, "hash"));
   }

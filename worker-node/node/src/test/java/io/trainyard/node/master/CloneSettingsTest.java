@@ -18,8 +18,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.choice.FreeComputers;
 import io.trainyard.node.run.Run;
@@ -77,7 +77,7 @@ class CloneSettingsTest {
 
     assertThat(settings(clone).additional()).containsEntry("mirror", true);
     assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.MIRROR_KEPT.reason());
-    assertThat(cloneOf(retried, "{'dataset':'flags'}").spec().choice()).isNull();
+    assertThat(cloneOf(retried, "{'dataset':'flags'}").spec().training().choice()).isNull();
   }
 
   @ParameterizedTest
@@ -112,7 +112,7 @@ class CloneSettingsTest {
     Run clone = cloneOf(parent, "{'dataset':'badges','epochs':3}");
 
     assertThat(settings(clone)).isEqualTo(settings(parent).withEpochs(3));
-    assertThat(clone.spec().choice()).isNull();
+    assertThat(clone.spec().training().choice()).isNull();
   }
 
   @Test
@@ -123,7 +123,7 @@ class CloneSettingsTest {
     Run clone = cloneOf(parent, "{'dataset':'badges@2'}");
 
     assertThat(settings(clone)).isEqualTo(settings(parent));
-    assertThat(clone.spec().choice()).isNull();
+    assertThat(clone.spec().training().choice()).isNull();
   }
 
   @Test
@@ -164,7 +164,7 @@ class CloneSettingsTest {
   @Test
   void inAReleasedRunWhatDiffersFromTheDefaultsCountsAsGiven() throws IOException {
     String given = ",'layers':'lenet-5','epochs':4,'weightDecay':0.2}";
-    Run parent = released(submit(CNN, "{'dataset':'badges'" + given).spec());
+    Run parent = released(submit(CNN, "{'dataset':'badges'" + given).training());
 
     assertThat(settings(cloneOf(parent, "{'dataset':'arrows','optimizer':'sgd'}")))
         .isEqualTo(settings(submit(CNN, "{'dataset':'arrows','optimizer':'sgd'" + given)));
@@ -172,7 +172,7 @@ class CloneSettingsTest {
 
   @Test
   void aReleasedRunWithoutItsDatasetKeepsAllAndWarns() throws IOException {
-    Run parent = released(submit(CNN, "{'dataset':'badges'}").spec());
+    Run parent = released(submit(CNN, "{'dataset':'badges'}").training());
     datasets.idByName.remove("badges");
 
     Run clone = cloneOf(parent, "{'dataset':'arrows'}");
@@ -184,7 +184,7 @@ class CloneSettingsTest {
   @Test
   void theIgnoredDropoutOfAReleasedRunActsInItsCloneAndNotInItsRetry() throws IOException {
     var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("layers", "resnet-8", "dropout", 0.5));
-    Run parent = released(RunSpec.of(CNN, "badges", stored, null, List.of()));
+    Run parent = released(TrainingSpec.of(CNN, "badges", stored, null, List.of()));
     journal.scenario.then(new CancelRequested(parent.id(), null, null));
 
     Run clone = cloneOf(parent, "{}");
@@ -216,7 +216,7 @@ class CloneSettingsTest {
   @Test
   void aReleasedRunThatMirrorsAveragesInItsCloneAndNotInItsRetry() throws IOException {
     var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("mirror", true));
-    Run parent = released(RunSpec.of(CNN, "badges", stored, null, List.of()));
+    Run parent = released(TrainingSpec.of(CNN, "badges", stored, null, List.of()));
     journal.scenario.then(new CancelRequested(parent.id(), null, null));
 
     Run clone = cloneOf(parent, "{}");
@@ -231,7 +231,7 @@ class CloneSettingsTest {
     Run parent = submit(ModelType.MLP, "{'optimizer':'adamw'}");
 
     assertThat(choice(parent).reason()).startsWith("Warning: The optimizer adamw has no effect");
-    assertThat(cloneOf(parent, "{'weightDecay':0.1}").spec().choice()).isNull();
+    assertThat(cloneOf(parent, "{'weightDecay':0.1}").spec().training().choice()).isNull();
   }
 
   @Test
@@ -287,7 +287,7 @@ class CloneSettingsTest {
     for (String changes : List.of("{'epochs':3}", "{'model':'mlp','encoder':'resnet18'}")) {
       Run clone = cloneOf(best, changes);
       assertThat(settings(clone).additional()).doesNotContainKey("time");
-      assertThat(String.valueOf(clone.spec().choice())).doesNotContain("not repeatable");
+      assertThat(String.valueOf(clone.spec().training().choice())).doesNotContain("not repeatable");
     }
   }
 
@@ -312,13 +312,13 @@ class CloneSettingsTest {
     Run clone = cloneOf(parent, "{'time':'standard'}");
 
     assertThat(settings(clone)).isEqualTo(settings(parent));
-    assertThat(String.valueOf(clone.spec().choice())).doesNotContain("Warning");
+    assertThat(String.valueOf(clone.spec().training().choice())).doesNotContain("Warning");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"'time':'30m'", "'adamwFactor':2", "'mirrorAveraging':false"})
   void anImportedRunKeepsItsNewerSettingsOnOtherData(String given) throws IOException {
-    Run imported = released(submit(CNN, "{'dataset':'badges'," + given + "}").spec());
+    Run imported = released(submit(CNN, "{'dataset':'badges'," + given + "}").training());
 
     assertThat(settings(cloneOf(imported, "{'dataset':'flags'}")))
         .isEqualTo(settings(submit(CNN, "{'dataset':'flags'," + given + "}")));
@@ -329,7 +329,7 @@ class CloneSettingsTest {
     return TaskRequest.DEFAULTS.toSpec(CNN, rest).hyperparameters();
   }
 
-  private Run released(RunSpec spec) {
+  private Run released(TrainingSpec spec) {
     return journal.scenario.then(Submitted.of("old", spec, "hash")).run("old");
   }
 
@@ -347,10 +347,10 @@ class CloneSettingsTest {
   }
 
   private static Hyperparameters settings(Run run) {
-    return run.spec().hyperparameters();
+    return run.spec().training().hyperparameters();
   }
 
   private static ModelChoice choice(Run run) {
-    return Objects.requireNonNull(run.spec().choice());
+    return Objects.requireNonNull(run.spec().training().choice());
   }
 }

@@ -27,9 +27,9 @@ import io.trainyard.contract.run.Lineage.Kind;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.node.choice.FakeResources;
@@ -93,7 +93,7 @@ class DerivedRunsTest {
             submissions.continueRun("t1", new ContinueRequest(1, null), null),
             submissions.cloneRun("t1", CloneRequest.SAME, null))) {
       assertThat(run.priority()).isZero();
-      assertThat(run.spec().workers()).isNull();
+      assertThat(run.spec().training().workers()).isNull();
       assertThat(run.submission().trial()).isNull();
     }
   }
@@ -102,7 +102,8 @@ class DerivedRunsTest {
   void whatFollowsFromAWeakerModelKeepsTheReason() {
     CodedReason offline =
         CodedReason.of(ReasonCode.CHOSE_WITHOUT_WEIGHTS, "MLP", "No way.", "minilm");
-    RunSpec weaker = RunScenario.spec().withChoice(new ModelChoice("Offline.", List.of(offline)));
+    TrainingSpec weaker =
+        RunScenario.spec().withChoice(new ModelChoice("Offline.", List.of(offline)));
     SearchSpec search = SearchScenario.spec(SearchMethod.RANDOM, 1);
     new SearchScenario(scenario)
         .submitted(
@@ -123,7 +124,7 @@ class DerivedRunsTest {
             submissions.retry("t1", "k"),
             submissions.continueRun("t1", new ContinueRequest(1, null), null),
             submissions.cloneRun("t1", CloneRequest.SAME, null))) {
-      assertThat(run.spec().choice()).isEqualTo(weaker.choice());
+      assertThat(run.spec().training().choice()).isEqualTo(weaker.choice());
     }
     assertThat(TaskRequest.DEFAULTS.toSpec(ModelType.LSTM).derivedFrom(weaker).choice()).isNull();
   }
@@ -137,8 +138,8 @@ class DerivedRunsTest {
 
     assertThat(run.submission().startFrom())
         .isEqualTo(new Checkpoint("m", 1, 1, 10, 0.9, null, null));
-    assertThat(run.spec().hyperparameters())
-        .isEqualTo(RunScenario.spec().hyperparameters().withEpochs(1 + 4));
+    assertThat(run.spec().training().hyperparameters())
+        .isEqualTo(RunScenario.spec().training().hyperparameters().withEpochs(1 + 4));
     assertThat(run.resumeCheckpoint())
         .hasValueSatisfying(c -> assertThat(c.blobId()).isEqualTo("m"));
   }
@@ -156,8 +157,9 @@ class DerivedRunsTest {
     assertThat(fromLast.submission().startFrom()).isEqualTo(last);
     assertThat(fromBest.submission().startFrom())
         .isEqualTo(new Checkpoint("m", 1, 2, 20, 0.9, null, null));
-    assertThat(fromLast.spec().hyperparameters()).isEqualTo(fromBest.spec().hyperparameters());
-    assertThat(fromLast.spec().hyperparameters().epochs()).isEqualTo(2 + 4);
+    assertThat(fromLast.spec().training().hyperparameters())
+        .isEqualTo(fromBest.spec().training().hyperparameters());
+    assertThat(fromLast.spec().training().hyperparameters().epochs()).isEqualTo(2 + 4);
     assertThat(journal.registry().continuedEpoch(fromLast)).contains(1);
     assertThat(journal.registry().continuedEpoch(fromBest)).contains(1);
     assertThat(journal.registry().continuedEpoch(scenario.run("a"))).isEmpty();
@@ -198,8 +200,8 @@ class DerivedRunsTest {
     Run run = submissions.continueRun("a", new ContinueRequest(2, null), null);
 
     assertThat(run.submission().startFrom()).isEqualTo(SAVED);
-    assertThat(run.spec().hyperparameters().epochs()).isEqualTo(SAVED.epoch() + 2);
-    assertThat(run.spec().hyperparameters().learningRate()).isEqualTo(0.5);
+    assertThat(run.spec().training().hyperparameters().epochs()).isEqualTo(SAVED.epoch() + 2);
+    assertThat(run.spec().training().hyperparameters().learningRate()).isEqualTo(0.5);
   }
 
   @Test
@@ -213,8 +215,8 @@ class DerivedRunsTest {
     Run run = submissions.continueRun("a", new ContinueRequest(2, null), null);
 
     assertThat(run.submission().startFrom()).isEqualTo(SAVED);
-    assertThat(run.spec().hyperparameters().learningRate())
-        .isEqualTo(scenario.run("a").spec().hyperparameters().learningRate());
+    assertThat(run.spec().training().hyperparameters().learningRate())
+        .isEqualTo(scenario.run("a").spec().training().hyperparameters().learningRate());
   }
 
   @Test
@@ -262,9 +264,9 @@ class DerivedRunsTest {
 
     Run run = submissions.cloneRun("a", changes, null);
 
-    assertThat(run.spec().model()).isEqualTo(ModelType.LSTM);
-    assertThat(run.spec().hyperparameters().epochs()).isEqualTo(9);
-    assertThat(run.spec().hyperparameters().batchSize()).isEqualTo(128);
+    assertThat(run.spec().training().model()).isEqualTo(ModelType.LSTM);
+    assertThat(run.spec().training().hyperparameters().epochs()).isEqualTo(9);
+    assertThat(run.spec().training().hyperparameters().batchSize()).isEqualTo(128);
     assertThat(run.annotations().tags()).containsExactly("t");
     assertThat(run.priority()).isEqualTo(5);
     assertThat(run.submission().startFrom()).isNull();
@@ -278,7 +280,7 @@ class DerivedRunsTest {
 
     NewRun newRun = derivedRuns.retry(scenario.run("a"), journal.registry());
 
-    assertThat(newRun.spec().dataset()).isEqualTo("dataset");
+    assertThat(newRun.spec().training().dataset()).isEqualTo("dataset");
   }
 
   @Test

@@ -12,8 +12,8 @@ import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.search.RunIds;
@@ -108,9 +108,9 @@ class FixedWorkersTest {
             text -> assertThat(text).contains(workers + " workers can", "at most " + most + " "));
   }
 
-  private static RunSpec released() {
+  private static TrainingSpec released() {
     var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("optimizer", "muon"));
-    return RunSpec.of(CNN, "badges", stored, null, List.of(), 2);
+    return TrainingSpec.of(CNN, "badges", stored, null, List.of(), 2);
   }
 
   private Run submit(String fields) throws IOException {
@@ -130,11 +130,11 @@ class FixedWorkersTest {
   }
 
   private static boolean isMarked(Run run) {
-    return run.spec().hyperparameters().additional().containsKey("scaledRounds");
+    return run.spec().training().hyperparameters().additional().containsKey("scaledRounds");
   }
 
   private static List<CodedReason> notes(Run run) {
-    ModelChoice choice = run.spec().choice();
+    ModelChoice choice = run.spec().training().choice();
     return choice == null
         ? List.of()
         : choice.codedReasons().stream().filter(SettingNote::isNote).toList();

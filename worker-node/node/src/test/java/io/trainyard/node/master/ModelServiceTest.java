@@ -22,8 +22,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.FindingCode;
@@ -138,7 +138,7 @@ class ModelServiceTest {
     scenario
         .then(
             Submitted.of(
-                "run-c", RunSpec.of(ModelType.MLP, "table", asked, null, List.of()), "hash"))
+                "run-c", TrainingSpec.of(ModelType.MLP, "table", asked, null, List.of()), "hash"))
         .opened("run-c", 1)
         .then(new Claimed("run-c", 1, owner))
         .then(new Started("run-c", 1, owner, 0, RunScenario.START, RunScenario.START))

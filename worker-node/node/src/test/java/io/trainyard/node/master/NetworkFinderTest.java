@@ -13,8 +13,8 @@ import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
@@ -131,7 +131,7 @@ class NetworkFinderTest {
   }
 
   private void submit(ModelType model, Map<String, Object> settings) {
-    RunSpec spec = TaskRequest.DEFAULTS.withAdditional(settings).toSpec(model);
+    TrainingSpec spec = TaskRequest.DEFAULTS.withAdditional(settings).toSpec(model);
     scenario.then(JournalEvent.Submitted.of("run", spec, "hash"));
   }
 

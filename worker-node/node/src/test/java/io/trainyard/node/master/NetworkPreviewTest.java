@@ -61,7 +61,7 @@ class NetworkPreviewTest {
                 .expectedSeconds())
         .isGreaterThan(preview.expectedSeconds());
     String run = submissions.submit(ModelType.CNN, with("lenet-5"), null).runId();
-    assertThat(journal.scenario.run(run).spec().hyperparameters())
+    assertThat(journal.scenario.run(run).spec().training().hyperparameters())
         .isEqualTo(preview.hyperparameters());
   }
 

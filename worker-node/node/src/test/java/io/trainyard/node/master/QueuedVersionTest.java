@@ -11,7 +11,7 @@ import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.master.dispatch.DatasetReadiness;
@@ -88,6 +88,7 @@ class QueuedVersionTest {
             new DerivedRuns(datasets, new FakeResources().settings())
                 .cloneRun(scenario.run("a"), CloneRequest.SAME)
                 .spec()
+                .training()
                 .dataset())
         .isEqualTo("id1");
   }
@@ -106,12 +107,12 @@ class QueuedVersionTest {
     assertThat(lookup.earlierVersions("id2")).containsExactly("id1");
   }
 
-  private static RunSpec noted(String name, int number) {
+  private static TrainingSpec noted(String name, int number) {
     DatasetSplit split = new DatasetSplit(1, List.of());
     DatasetManifest manifest =
         DatasetManifest.ofPictures(List.of(2), List.of("a", "b"), false, split, split, split);
-    RunSpec spec =
-        RunSpec.of(
+    TrainingSpec spec =
+        TrainingSpec.of(
             ModelType.MLP,
             name,
             new Hyperparameters(1, 1, 0.1, 1, Map.of()),

@@ -12,9 +12,9 @@ import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchConclusion;
@@ -109,8 +109,8 @@ class SearchFinalTest {
   @Test
   void theWinnerDiffersFromTheDefaultOnlyInWhatTheSearchHasFound() {
     List<String> runs = afterTrials(Map.of()).finalRunIds();
-    RunSpec winner = journal.scenario.run(runs.get(0)).spec();
-    RunSpec usual = journal.scenario.run(runs.get(1)).spec();
+    TrainingSpec winner = journal.scenario.run(runs.get(0)).training();
+    TrainingSpec usual = journal.scenario.run(runs.get(1)).training();
 
     assertThat(usual.hyperparameters().folds()).isEqualTo(5);
     assertThat(winner.hyperparameters()).isEqualTo(usual.hyperparameters().withLearningRate(0.02));
@@ -124,14 +124,14 @@ class SearchFinalTest {
     step();
 
     Run winner = journal.scenario.run(conclusion().winner().runId());
-    assertThat(winner.spec().hyperparameters().folds()).isEqualTo(3);
+    assertThat(winner.spec().training().hyperparameters().folds()).isEqualTo(3);
   }
 
   @Test
   void theDefaultRunOfTheUserIsNotTrainedAgain() {
     TaskRequest plain =
         new TaskRequest("mnist", null, null, null, null, null, null, null, null, Map.of());
-    RunSpec usual =
+    TrainingSpec usual =
         means
             .settings()
             .complete(

@@ -167,7 +167,7 @@ class SearchServiceTest {
     assertThat(view.command())
         .isEqualTo(
             "trainyard train mlp --dataset mnist --epochs 9 --batch-size 128 --learning-rate "
-                + scenario.journal.run("t2").spec().hyperparameters().learningRate()
+                + scenario.journal.run("t2").spec().training().hyperparameters().learningRate()
                 + " --seed 42 --workers 1");
     assertThat(view.trials()).extracting(TrialView::number).containsExactly(1, 2, 3);
     assertThat(view.trials().get(0).settings()).containsOnlyKeys("learningRate");

@@ -38,7 +38,7 @@ class SubmissionDefaultsTest {
         .allSatisfy(
             model ->
                 assertThat(model.hyperparameters())
-                    .isEqualTo(submit(model.model()).spec().hyperparameters()));
+                    .isEqualTo(submit(model.model()).spec().training().hyperparameters()));
   }
 
   @Test
@@ -71,8 +71,9 @@ class SubmissionDefaultsTest {
 
     Run clone = submissions.cloneRun(parent.id(), changes, null);
 
-    assertThat(parent.spec().hyperparameters().additional()).containsKeys("shift", "mirror");
-    assertThat(clone.spec().hyperparameters().additional())
+    assertThat(parent.spec().training().hyperparameters().additional())
+        .containsKeys("shift", "mirror");
+    assertThat(clone.spec().training().hyperparameters().additional())
         .containsEntry("encoder", "resnet18")
         .doesNotContainKeys("shift", "mirror");
   }
@@ -84,7 +85,10 @@ class SubmissionDefaultsTest {
     datasets.itemShape = List.of(32, 32, 3);
     Map<String, Object> given = optimizer == null ? Map.of() : Map.of("optimizer", optimizer);
     Hyperparameters fresh =
-        submit(model, TaskRequest.DEFAULTS.withAdditional(given)).spec().hyperparameters();
+        submit(model, TaskRequest.DEFAULTS.withAdditional(given))
+            .spec()
+            .training()
+            .hyperparameters();
 
     Hyperparameters clone = cloneOf(submit(ModelType.CNN), model, null, given);
 
@@ -112,6 +116,7 @@ class SubmissionDefaultsTest {
           .isEqualTo(
               parent
                   .spec()
+                  .training()
                   .hyperparameters()
                   .with(HyperparameterCatalog.OPTIMIZER, "sgd")
                   .without(HyperparameterCatalog.ADAMW_FACTOR));
@@ -124,7 +129,7 @@ class SubmissionDefaultsTest {
     datasets.idByName.put("other", "other-id");
     Run parent = submit(ModelType.CNN);
     assertThat(cloneOf(parent, ModelType.CNN, "other", Map.of()))
-        .isEqualTo(parent.spec().hyperparameters());
+        .isEqualTo(parent.spec().training().hyperparameters());
 
     datasets.classes = 1;
     datasets.numberLabel =
@@ -141,7 +146,7 @@ class SubmissionDefaultsTest {
     var changes =
         new CloneRequest(
             model.name(), dataset, null, null, null, null, null, null, null, null, given);
-    return submissions.cloneRun(parent.id(), changes, null).spec().hyperparameters();
+    return submissions.cloneRun(parent.id(), changes, null).spec().training().hyperparameters();
   }
 
   private Run submit(ModelType model) {

@@ -50,7 +50,7 @@ class SubmissionServiceTest {
     TaskRequest request =
         new TaskRequest(null, 7, null, null, null, null, null, null, null, Map.of());
 
-    Hyperparameters settings = submit(ModelType.MLP, request).spec().hyperparameters();
+    Hyperparameters settings = submit(ModelType.MLP, request).spec().training().hyperparameters();
 
     Hyperparameters fitting = Hyperparameters.defaultsOf(ModelType.MLP, datasets.find("mnist"));
     assertThat(settings).isEqualTo(fitting.withEpochs(7));
@@ -111,7 +111,7 @@ class SubmissionServiceTest {
         new TaskRequest(null, null, 8, null, null, workers, null, null, null, Map.of());
 
     if (accepted) {
-      assertThat(submit(ModelType.MLP, request).spec().workers()).isEqualTo(workers);
+      assertThat(submit(ModelType.MLP, request).spec().training().workers()).isEqualTo(workers);
     } else {
       assertThatThrownBy(() -> submit(ModelType.MLP, request))
           .hasMessageContaining("from 1 to 8, the batch size, not " + workers);
@@ -198,7 +198,7 @@ class SubmissionServiceTest {
   void picturesCanBeAugmented() {
     TaskRequest request = with(Map.of("shift", 0.1, "mirror", true));
 
-    assertThat(submit(ModelType.LSTM, request).spec().hyperparameters().additional())
+    assertThat(submit(ModelType.LSTM, request).spec().training().hyperparameters().additional())
         .isEqualTo(Map.of("shift", 0.1, "mirror", true, "averagedAnswers", true));
   }
 
@@ -236,7 +236,8 @@ class SubmissionServiceTest {
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.CASSANDRA_UNAVAILABLE));
     assertThat(journal.appended).isEmpty();
-    assertThat(submit(ModelType.MLP, complete).spec().hyperparameters().batchSize()).isEqualTo(16);
+    assertThat(submit(ModelType.MLP, complete).spec().training().hyperparameters().batchSize())
+        .isEqualTo(16);
   }
 
   @Test
@@ -246,7 +247,7 @@ class SubmissionServiceTest {
           throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "Cassandra is down.");
         };
 
-    assertThat(submit(ModelType.MLP, TaskRequest.DEFAULTS).spec().hyperparameters())
+    assertThat(submit(ModelType.MLP, TaskRequest.DEFAULTS).spec().training().hyperparameters())
         .isEqualTo(
             new Hyperparameters(
                 3, 128, 0.002, 42, Map.of("schedule", "cosine", "warmupEpochs", 0.2)));
@@ -278,9 +279,9 @@ class SubmissionServiceTest {
 
     assertThat(submissions.submit(null, TaskRequest.DEFAULTS, "key").runId()).isEqualTo(first);
     String second = submissions.submit(null, TaskRequest.DEFAULTS, "other").runId();
-    assertThat(journal.scenario.run(first).spec().model()).isEqualTo(ModelType.MLP);
-    assertThat(journal.scenario.run(first).spec().choice()).isNotNull();
-    assertThat(journal.scenario.run(second).spec().model()).isEqualTo(ModelType.CNN);
+    assertThat(journal.scenario.run(first).spec().training().model()).isEqualTo(ModelType.MLP);
+    assertThat(journal.scenario.run(first).spec().training().choice()).isNotNull();
+    assertThat(journal.scenario.run(second).spec().training().model()).isEqualTo(ModelType.CNN);
     assertThatThrownBy(() -> submit(ModelType.MLP, TaskRequest.DEFAULTS))
         .hasMessageContaining("already made run");
   }

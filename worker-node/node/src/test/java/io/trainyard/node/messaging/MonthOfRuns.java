@@ -13,9 +13,9 @@ import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.Trial;
@@ -75,9 +75,9 @@ final class MonthOfRuns {
     }
   }
 
-  private RunSpec spec(int number) {
+  private TrainingSpec spec(int number) {
     return new TaskRequest(
-            trained.dataset(),
+            trained.training().dataset(),
             EPOCHS,
             32 << number % 4,
             0.001 * (1 + number % 7),
@@ -87,7 +87,7 @@ final class MonthOfRuns {
             number % 2 == 0 ? List.of("week-" + number / (7 * RUNS_A_DAY)) : List.of(),
             null,
             Map.of())
-        .toSpec(trained.model());
+        .toSpec(trained.training().model());
   }
 
   private void writeSearch(int number) {
@@ -112,7 +112,7 @@ final class MonthOfRuns {
     writer.append(now(), new SearchEnded(id, best, "best-of-search-" + number, null));
   }
 
-  private String writeRun(RunSpec spec, @Nullable Trial trial) {
+  private String writeRun(TrainingSpec spec, @Nullable Trial trial) {
     if (written % RUNS_A_DAY == 0) {
       startWorker();
     }

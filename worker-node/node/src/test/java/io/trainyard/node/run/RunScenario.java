@@ -19,8 +19,9 @@ import io.trainyard.contract.run.Origin;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
@@ -76,7 +77,7 @@ public final class RunScenario {
 
   public static Submitted script(String runId, @Nullable ScriptJob job) {
     ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), "laptop", null, job);
-    return Submitted.of(runId, RunSpec.of(script, null, List.of()), "hash");
+    return Submitted.of(runId, new ScriptRunSpec(script, null, List.of(), null), "hash");
   }
 
   public static ScriptEvent file(String runId, String name, String id, long bytes) {
@@ -91,11 +92,10 @@ public final class RunScenario {
     return then(Submitted.of(runId, scriptSpec(person, gpus), "hash"));
   }
 
-  public static RunSpec scriptSpec(String person, int gpus) {
+  public static ScriptRunSpec scriptSpec(String person, int gpus) {
     ScriptJob job = new ScriptJob("0".repeat(64), null, gpus, null, null, null);
-    return RunSpec.of(
-            new ScriptSpec(List.of("python", "train.py"), null, null, job), null, List.of())
-        .by(person);
+    ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), null, null, job);
+    return new ScriptRunSpec(script, null, List.of(), person);
   }
 
   public RunScenario opened(String runId, int attempt) {
@@ -136,8 +136,8 @@ public final class RunScenario {
     return there.ended(runId, "c");
   }
 
-  public static RunSpec spec() {
-    return RunSpec.of(
+  public static TrainingSpec spec() {
+    return TrainingSpec.of(
         ModelType.MLP, "mnist", Hyperparameters.defaultsOf(ModelType.MLP), null, List.of());
   }
 

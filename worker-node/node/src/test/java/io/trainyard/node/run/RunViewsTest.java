@@ -16,9 +16,9 @@ import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunProgress.Phase;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
@@ -58,10 +58,11 @@ class RunViewsTest {
     RunProgress progress =
         new RunProgress(
             "a", 1, Phase.TRAINING, 1, 2, 10, 20, null, null, null, streamed, null, null, null);
-    assertThat(RunViews.of(scenario.run("a"), progress, null).workerLimit()).isEqualTo(streamed);
+    assertThat(RunViews.of(scenario.run("a"), progress, null).training().workerLimit())
+        .isEqualTo(streamed);
 
     scenario.then(new Succeeded("a", 1, owner, RunScenario.result()));
-    assertThat(RunViews.of(scenario.run("a"), null, null).workerLimit()).isNull();
+    assertThat(RunViews.of(scenario.run("a"), null, null).training().workerLimit()).isNull();
   }
 
   @Test
@@ -99,8 +100,8 @@ class RunViewsTest {
     assertThat(Json.text(RunViews.of(scenario.run("b"), null, null))).contains("findings");
   }
 
-  private static RunSpec forWorkers(int workers) {
-    return RunSpec.of(
+  private static TrainingSpec forWorkers(int workers) {
+    return TrainingSpec.of(
         ModelType.MLP,
         "mnist",
         Hyperparameters.defaultsOf(ModelType.MLP),

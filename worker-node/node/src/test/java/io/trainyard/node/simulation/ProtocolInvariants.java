@@ -230,7 +230,7 @@ final class ProtocolInvariants {
         .brokerJournal()
         .registry()
         .find(runId)
-        .filter(run -> Integer.valueOf(1).equals(run.spec().workers()))
+        .filter(run -> Integer.valueOf(1).equals(run.spec().training().workers()))
         .isPresent();
   }
 
@@ -324,7 +324,8 @@ final class ProtocolInvariants {
       List<Steering> steering = run.steering().requests();
       VirtualWeights undisturbed =
           VirtualWeights.uninterrupted(
-              VirtualWeights.fresh(run.id(), run.spec().hyperparameters().learningRate()),
+              VirtualWeights.fresh(
+                  run.id(), run.spec().training().hyperparameters().learningRate()),
               last,
               steering,
               Objects.requireNonNullElse(succeeded.result().workers(), List.of()));
@@ -341,7 +342,8 @@ final class ProtocolInvariants {
         run.steering().requests().stream()
             .filter(s -> s.key() == SteerKey.EPOCHS && s.applied())
             .reduce((a, b) -> b);
-    double epochs = latest.map(Steering::value).orElse(0.0 + run.spec().hyperparameters().epochs());
+    double epochs =
+        latest.map(Steering::value).orElse(0.0 + run.spec().training().hyperparameters().epochs());
     long requested = Math.round(epochs) * SeededTrainingBackend.ITERATIONS_PER_EPOCH;
     if ((last != requested && latest.isEmpty()) || last < requested) {
       fail("T13", null, run.id() + " trained " + last + " of " + requested + " iterations");

@@ -85,12 +85,12 @@ final class SeededTrainingSession implements TrainingSession {
     this.metrics = cluster.metrics();
     this.random = cluster.random();
     this.learning = learning;
-    Integer wanted = attemptSpec.spec().workers();
+    Integer wanted = attemptSpec.spec().training().workers();
     // Shares that follow the speed are not repeatable, so the invariants could not check them.
     this.shares = wanted == null ? MAX_WORKERS : wanted;
     this.weights =
         VirtualWeights.fresh(
-            attemptSpec.runId(), attemptSpec.spec().hyperparameters().learningRate());
+            attemptSpec.runId(), attemptSpec.spec().training().hyperparameters().learningRate());
   }
 
   /** Continues from the newest intact checkpoint. */

@@ -13,9 +13,9 @@ import io.trainyard.contract.journal.JournalEvent.SteerRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
@@ -139,9 +139,9 @@ final class SimulatedUsers {
     return new SearchRequest("mlp", space, 5, minutes, SearchMethod.ASHA, common).toSpec(null);
   }
 
-  private RunSpec spec() {
+  private TrainingSpec spec() {
     int epochs = 1 + random.nextInt(sharing ? 9 : 4);
-    return RunSpec.of(
+    return TrainingSpec.of(
         ModelType.MLP,
         "mnist",
         Hyperparameters.of(epochs, 128, 0.001, 42),

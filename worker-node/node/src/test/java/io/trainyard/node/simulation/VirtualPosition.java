@@ -13,7 +13,8 @@ record VirtualPosition(AttemptSpec attemptSpec, VirtualWeights weights) {
 
   long total() {
     Double steered = weights.epochs();
-    return iterations(steered == null ? attemptSpec.spec().hyperparameters().epochs() : steered);
+    return iterations(
+        steered == null ? attemptSpec.spec().training().hyperparameters().epochs() : steered);
   }
 
   /** If the new number of epochs has passed already, the current epoch is still completed. */
@@ -32,7 +33,7 @@ record VirtualPosition(AttemptSpec attemptSpec, VirtualWeights weights) {
 
   /** Rises with each epoch; a learning rate of 0.001 is the best. */
   double validationAccuracy() {
-    double rate = attemptSpec.spec().hyperparameters().learningRate();
+    double rate = attemptSpec.spec().training().hyperparameters().learningRate();
     double distance = Math.abs(StrictMath.log10(rate / 0.001));
     return epochsDone() / (1.0 + epochsDone()) / (1 + distance);
   }

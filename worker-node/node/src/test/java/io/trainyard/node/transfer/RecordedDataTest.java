@@ -51,7 +51,7 @@ class RecordedDataTest {
     assertThat(RecordedRelease.RecordedState.of(recordedRelease.replay()))
         .usingRecursiveComparison()
         // They follow from the rest; 0.1.0 did not have them yet.
-        .ignoringFields("runs.codedReason", "runs.workers")
+        .ignoringFields("runs.codedReason", "runs.work.workers")
         .isEqualTo(recordedRelease.recordedState());
   }
 

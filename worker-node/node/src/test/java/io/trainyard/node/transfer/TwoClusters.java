@@ -16,7 +16,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.data.item.ItemShape;
@@ -84,7 +84,7 @@ final class TwoClusters {
   }
 
   private RunScenario start(String run, @Nullable Lineage parent) {
-    RunSpec spec = RunSpec.of(ModelType.MLP, "animals", settings, null, List.of());
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "animals", settings, null, List.of());
     return there
         .scenario
         .then(new Submitted(run, spec, "hash of " + run, parent, null, null, null, null))

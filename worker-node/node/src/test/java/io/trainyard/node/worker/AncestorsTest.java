@@ -12,7 +12,7 @@ import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class AncestorsTest {
-  private static final Hyperparameters USUAL = RunScenario.spec().hyperparameters();
+  private static final Hyperparameters USUAL = RunScenario.spec().training().hyperparameters();
 
   private final RunScenario scenario = new RunScenario();
   private final Owner owner = scenario.worker("worker-1");
@@ -71,7 +71,7 @@ class AncestorsTest {
   }
 
   private void submit(String run, @Nullable String parent, Hyperparameters settings) {
-    RunSpec spec = RunSpec.of(ModelType.MLP, "mnist", settings, null, List.of());
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "mnist", settings, null, List.of());
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
     scenario.then(new Submitted(run, spec, "hash", lineage, null, null, null, null));
   }

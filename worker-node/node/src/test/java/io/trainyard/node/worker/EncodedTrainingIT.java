@@ -7,7 +7,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.service.DatasetUpload;
@@ -90,8 +90,8 @@ class EncodedTrainingIT {
   }
 
   private static AttemptSpec attempt(int number, String dataset, List<Checkpoint> checkpoints) {
-    RunSpec spec =
-        RunSpec.of(
+    TrainingSpec spec =
+        TrainingSpec.of(
             ModelType.MLP, "reviews", Hyperparameters.of(2, 32, 0.001, 5), null, List.of(), 1);
     return new AttemptSpec(
         "a",

@@ -12,9 +12,9 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.run.RunScenario;
@@ -78,8 +78,9 @@ class SteeringReplayIT {
     RunScenario scenario = new RunScenario();
     scenario.running("a", scenario.worker("worker-1"));
     scenario.then(new SteerRequested("a", SteerKey.LEARNING_RATE, 10));
-    RunSpec spec =
-        RunSpec.of(ModelType.MLP, "mnist", Hyperparameters.of(2, 16, 0.001, 5), null, List.of(), 1);
+    TrainingSpec spec =
+        TrainingSpec.of(
+            ModelType.MLP, "mnist", Hyperparameters.of(2, 16, 0.001, 5), null, List.of(), 1);
 
     RecordingSessionListener diverged =
         train(

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.run.network;
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.desktop.chart.AxisRange;
@@ -33,11 +34,11 @@ enum LayerFigure {
   private static final int MAX_DECADES = 12;
 
   static AxisRange usualUpdate(RunView run) {
-    return run.script() != null
-        ? USUAL_UPDATE
-        : new AxisRange(
+    return run.work() instanceof TrainingWork training
+        ? new AxisRange(
             USUAL_UPDATE.from(),
-            LayerStatistics.highestUsualUpdate(run.hyperparameters(), run.model()));
+            LayerStatistics.highestUsualUpdate(training.hyperparameters(), training.model()))
+        : USUAL_UPDATE;
   }
 
   @Nullable Double of(LayerStatistics layer) {

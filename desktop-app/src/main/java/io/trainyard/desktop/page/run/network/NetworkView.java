@@ -1,10 +1,10 @@
 package io.trainyard.desktop.page.run.network;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.desktop.chart.AxisRange;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
@@ -24,6 +24,7 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.binding.BooleanBinding;
@@ -191,7 +192,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
       // The order in which modules are called does not tell how they are connected.
       Nodes.setIfChanged(picture.getChildren(), List.of(parameters));
     } else if (diagram == null) {
-      diagram = new NetworkDiagram(run.model(), Encoder.of(run.hyperparameters()).isPresent());
+      diagram = new NetworkDiagram(run.training().model(), run.work().encoder().isPresent());
       Nodes.fillWidth(diagram);
       picture.getChildren().setAll(parameters, diagram);
     }
@@ -224,13 +225,15 @@ public final class NetworkView extends VBox implements AutoCloseable {
     if (now.samples().isEmpty()) {
       return texts.get(run.state().isTerminal() ? "network.unmeasured" : "network.waiting");
     }
-    Hyperparameters settings = run.hyperparameters();
+    Optional<Hyperparameters> settings = run.asTraining().map(TrainingWork::hyperparameters);
+    int folds = settings.map(Hyperparameters::folds).orElse(1);
+    boolean fineTunes = settings.filter(Hyperparameters::fineTunes).isPresent();
     return Stream.of(
             now.findings().isEmpty() ? texts.get("network.healthy") : "",
-            settings.folds() > 1 ? texts.get("network.folds", settings.folds()) : "",
-            Encoder.of(settings).isEmpty()
+            folds > 1 ? texts.get("network.folds", folds) : "",
+            run.work().encoder().isEmpty()
                 ? ""
-                : texts.get(settings.fineTunes() ? "network.fineTuned" : "network.frozen"),
+                : texts.get(fineTunes ? "network.fineTuned" : "network.frozen"),
             texts.get("network.open"))
         .filter(sentence -> !sentence.isEmpty())
         .collect(Collectors.joining(" "));

@@ -62,7 +62,7 @@ final class ConfusionView extends HBox {
     long counted = counts.stream().flatMap(List::stream).mapToLong(Integer::longValue).sum();
     runId = run.runId();
     ofTest = ofVerdict.isEmpty();
-    dataset = Objects.requireNonNullElse(run.datasetId(), run.dataset());
+    dataset = run.training().datasetReference();
     String hint = ofTest ? "run.confusion.ofTest" : "run.confusion.ofVerdict";
     sentence.setText(
         context.texts().get(hint, counted) + " " + context.texts().get("run.confusion.hint"));

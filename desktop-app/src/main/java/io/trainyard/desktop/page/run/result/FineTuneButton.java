@@ -37,11 +37,16 @@ final class FineTuneButton {
     button.setText("");
     offered = null;
     String dataset = run.datasetId();
-    if (dataset != null && !run.hyperparameters().fineTunes()) {
-      Encoder.of(run.hyperparameters())
+    if (dataset != null && !run.training().hyperparameters().fineTunes()) {
+      run.work()
+          .encoder()
           .filter(Encoder::isTunable)
           .ifPresent(
-              encoder -> load(dataset, encoder, Remedy.fineTune(dataset, run.hyperparameters())));
+              encoder ->
+                  load(
+                      dataset,
+                      encoder,
+                      Remedy.fineTune(dataset, run.training().hyperparameters())));
     }
   }
 

@@ -91,7 +91,7 @@ final class ResultViewModel {
   /** Loads some items of the dataset. The result is complete without them. */
   void loadSamples(Consumer<List<ItemSample>> show) {
     RunView shown = Objects.requireNonNull(run);
-    String dataset = Objects.requireNonNullElse(shown.datasetId(), shown.dataset());
+    String dataset = shown.training().datasetReference();
     context.start(
         BackgroundTask.unlisted(dataset, progress -> context.client().datasets().samples(dataset))
             .onSuccess(list -> ifShown(shown, () -> show.accept(list.samples())))
@@ -137,7 +137,7 @@ final class ResultViewModel {
 
   /** If the dataset was deleted, the classes keep their numbers. */
   private List<String> classNames(RunView of) {
-    String dataset = Objects.requireNonNullElse(of.datasetId(), of.dataset());
+    String dataset = of.training().datasetReference();
     return ClusterApi.ifFound(() -> context.client().datasets().find(dataset).labels())
         .orElse(List.of());
   }

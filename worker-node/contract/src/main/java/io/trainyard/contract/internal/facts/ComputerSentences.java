@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.text.ComputerWorkText;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.Bottleneck;
@@ -95,8 +94,8 @@ public record ComputerSentences(Sentences sentences) {
   public Optional<String> limit(RunView run) {
     boolean measured =
         workersOf(run).filter(workers -> workers.count() > 1).isPresent()
-            && run.hyperparameters().folds() == 1
-            && Encoder.of(run.hyperparameters()).isEmpty()
+            && run.training().hyperparameters().folds() == 1
+            && run.work().encoder().isEmpty()
             && computersOf(run).stream().anyMatch(work -> work.savedSeconds() != null);
     return workersOf(run)
         .map(RunWorkers::limit)

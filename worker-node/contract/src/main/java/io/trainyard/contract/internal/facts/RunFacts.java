@@ -136,20 +136,22 @@ public record RunFacts(
         fact(forecast ? "examples" : "items", splits(dataset)),
         LabelType.of(dataset).kind().hasClasses()
             ? fact(
-                run.labelKind().isList() ? "tags" : "classes", dataset.classes(), String::valueOf)
+                run.training().labelKind().isList() ? "tags" : "classes",
+                dataset.classes(),
+                String::valueOf)
             : fact("number", String.join(", ", dataset.labels())));
   }
 
   private List<Fact> ofModel(TrainingSentences training) {
     return present(
-        fact("model", run.modelName().isEmpty() ? null : new ModelNames(sentences).of(run)),
+        fact("model", new ModelNames(sentences).of(run)),
         fact("size", training.modelSize()),
         fact("modelId", run.result(), RunResult::modelId));
   }
 
   /** Lists the basic hyperparameters, the optimizer, and those that differ from their defaults. */
   private List<Fact> ofSettings() {
-    Hyperparameters settings = run.hyperparameters();
+    Hyperparameters settings = run.training().hyperparameters();
     Stream<Fact> known =
         HyperparameterCatalog.all().stream()
             .filter(
@@ -166,7 +168,7 @@ public record RunFacts(
                     setting(
                         setting.label(sentences.locale()),
                         Optional.ofNullable(settings.additional().get(setting.key()))
-                            .orElseGet(() -> settings.get(setting, run.model()))));
+                            .orElseGet(() -> settings.get(setting, run.training().model()))));
     // A newer cluster may have hyperparameters that this version does not know.
     Stream<Fact> unknown =
         LayerSettings.unmarked(settings.additional()).entrySet().stream()
@@ -225,7 +227,8 @@ public record RunFacts(
   }
 
   private String splits(DatasetView data) {
-    boolean inTurn = run.hyperparameters().folds() > 1 && Boolean.TRUE.equals(data.foldsLearnAll());
+    boolean inTurn =
+        run.training().hyperparameters().folds() > 1 && Boolean.TRUE.equals(data.foldsLearnAll());
     return sentences.get(
         inTurn ? "fact.items.inTurn" : "fact.items.splits",
         data.trainingItems(),

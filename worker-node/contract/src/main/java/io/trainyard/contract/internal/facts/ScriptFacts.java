@@ -1,6 +1,5 @@
 package io.trainyard.contract.internal.facts;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
@@ -10,14 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Words what is known of a user's script. The names of its settings and metrics are labels. */
 public record ScriptFacts(ScriptView script, Sentences sentences) {
-  private static final Pattern PLAIN_WORD = Pattern.compile("[^\\s\"']+");
 
   List<Fact> of(RunFacts.Group group) {
     return switch (group) {
@@ -40,7 +36,7 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
     ScriptSpec spec = script.spec();
     ScriptJob job = spec.job();
     return Stream.of(
-            fact("command", command()),
+            fact("command", spec.commandLine()),
             fact(job == null ? "computer" : "queuedOn", spec.computer()),
             fact("commit", spec.commit()),
             fact("gpus", job == null || job.gpus() == 0 ? null : job.gpus()),
@@ -63,14 +59,6 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
                     files.folder(),
                     String.join(", ", files.names()),
                     files.count() - files.names().size()));
-  }
-
-  /** Quotes only show where an argument ends, because shells differ. */
-  public String command() {
-    return script.spec().command().stream()
-        .map(word -> PLAIN_WORD.matcher(word).matches() ? word : '"' + word + '"')
-        .map(Words::safe)
-        .collect(Collectors.joining(" "));
   }
 
   /** Words a value of any size: "0.3125", "12,412" or "1.250e-07". */

@@ -4,7 +4,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelChoice;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +67,7 @@ public enum SettingNote {
     return reason.code().startsWith(PREFIX);
   }
 
-  public static List<CodedReason> in(RunSpec run) {
+  public static List<CodedReason> in(TrainingSpec run) {
     return Stream.ofNullable(run.choice())
         .flatMap(choice -> choice.codedReasons().stream())
         .filter(SettingNote::isNote)
@@ -75,7 +75,7 @@ public enum SettingNote {
   }
 
   /** Returns the run with these reasons in place of the notes that it has from its parent. */
-  public static RunSpec replaceIn(RunSpec run, List<CodedReason> notes) {
+  public static TrainingSpec replaceIn(TrainingSpec run, List<CodedReason> notes) {
     ModelChoice old = Objects.requireNonNullElse(run.choice(), ModelChoice.of(List.of()));
     List<CodedReason> reasons = new ArrayList<>(old.codedReasons());
     String english = old.reason();

@@ -23,25 +23,25 @@ public record TrainingSentences(Sentences sentences, RunView run) {
   /** Returns the number of epochs after steering, or of those that have begun if that is more. */
   public static int plannedEpochs(RunView run) {
     if (run.steering().stream().anyMatch(one -> one.key() == SteerKey.STOP && one.applied())) {
-      return run.begunEpochs();
+      return run.training().begunEpochs();
     }
     int requested =
         run.steering().stream()
             .filter(steering -> steering.key() == SteerKey.EPOCHS && steering.applied())
             .map(steering -> (int) steering.value())
             .reduce(unsteeredEpochs(run), (earlier, later) -> later);
-    return Math.max(run.begunEpochs(), requested);
+    return Math.max(run.training().begunEpochs(), requested);
   }
 
   /** With a time budget, the hyperparameter is only the expectation at the submission. */
   private static int unsteeredEpochs(RunView run) {
     RunProgress progress = run.progress();
-    if (TimeText.secondsOf(run.hyperparameters()) == 0) {
-      return run.hyperparameters().epochs();
+    if (TimeText.secondsOf(run.training().hyperparameters()) == 0) {
+      return run.training().hyperparameters().epochs();
     }
     return run.result() != null
         ? 0
-        : progress == null ? run.hyperparameters().epochs() : progress.epochs();
+        : progress == null ? run.training().hyperparameters().epochs() : progress.epochs();
   }
 
   /** Returns how far a run that has not ended is known to have trained. */
@@ -53,7 +53,10 @@ public record TrainingSentences(Sentences sentences, RunView run) {
 
   public static boolean stoppedEarly(RunView run) {
     RunResult result = run.result();
-    long patience = run.hyperparameters().get(HyperparameterCatalog.PATIENCE, run.model());
+    long patience =
+        run.training()
+            .hyperparameters()
+            .get(HyperparameterCatalog.PATIENCE, run.training().model());
     return result != null && patience > 0 && result.epochs() < plannedEpochs(run);
   }
 
@@ -130,8 +133,8 @@ public record TrainingSentences(Sentences sentences, RunView run) {
       return null;
     }
     String parts = sentences.get("fact.size.parameters", result.parameters(), folds());
-    parts = run.hasTrees() ? sentences.get("fact.size.trees", parts) : parts;
-    parts = run.hasAdapters() ? sentences.get("fact.size.adapters", parts) : parts;
+    parts = run.training().hasTrees() ? sentences.get("fact.size.trees", parts) : parts;
+    parts = run.training().hasAdapters() ? sentences.get("fact.size.adapters", parts) : parts;
     return parts + ", " + new ModelNames(sentences).size(run);
   }
 
@@ -174,10 +177,10 @@ public record TrainingSentences(Sentences sentences, RunView run) {
       return sentences.get("fact.validation.frozen", value);
     } else if (folds() > 1) {
       return sentences.get(
-          run.hasTrees() ? "fact.validation.foldsAndTrees" : "fact.validation.folds",
+          run.training().hasTrees() ? "fact.validation.foldsAndTrees" : "fact.validation.folds",
           value,
           folds());
-    } else if (run.hasTrees()) {
+    } else if (run.training().hasTrees()) {
       return sentences.get("fact.validation.trees", value);
     }
     Integer best = result.bestEpoch();
@@ -197,6 +200,6 @@ public record TrainingSentences(Sentences sentences, RunView run) {
   }
 
   private int folds() {
-    return run.hyperparameters().folds();
+    return run.training().hyperparameters().folds();
   }
 }

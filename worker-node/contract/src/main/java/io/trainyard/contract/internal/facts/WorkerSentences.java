@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.run.WorkerSpeed;
 import java.util.List;
@@ -28,7 +29,7 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
   /** Adds why it is only one if more were requested. Returns null if the number is not known. */
   @Nullable String of(RunView run) {
     String workers = counts(run);
-    CodedReason limit = run.workerLimit();
+    CodedReason limit = run.asTraining().map(TrainingWork::workerLimit).orElse(null);
     return limit == null
         ? workers
         : Objects.requireNonNullElse(workers, "1")
@@ -44,7 +45,7 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
         && progress.workers() != null
         && progress.workers().count() > 1
         && !run.state().isTerminal()) {
-      return of(progress.workers(), run.hyperparameters().folds());
+      return of(progress.workers(), run.training().hyperparameters().folds());
     }
     return Objects.toString(run.workers(), null);
   }

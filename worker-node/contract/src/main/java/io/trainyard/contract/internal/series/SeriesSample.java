@@ -2,7 +2,7 @@ package io.trainyard.contract.internal.series;
 
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptPoint;
-import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,9 +35,9 @@ public final class SeriesSample {
   }
 
   /** Continues curves that the master has sent. */
-  public static SeriesSample of(ScriptSeries series) {
+  public static SeriesSample of(RunSeries series) {
     SeriesSample sample = new SeriesSample();
-    for (ScriptSeries.Curve curve : series.curves()) {
+    for (RunSeries.Curve curve : series.curves()) {
       sample.curves.put(curve.name(), ThinnedCurve.of(curve));
       curve.steps().forEach(at -> sample.step = Math.max(sample.step, at));
     }
@@ -89,19 +89,19 @@ public final class SeriesSample {
     return Objects.requireNonNull(curves.get(name)).last();
   }
 
-  public ScriptSeries.Curve curve(String name) {
+  public RunSeries.Curve curve(String name) {
     return Objects.requireNonNull(curves.get(name)).curve(name, MAX_POINTS);
   }
 
   /**
    * Returns the curves with means of neighbours as their values, which single spikes hardly move.
    */
-  public List<ScriptSeries.Curve> means() {
+  public List<RunSeries.Curve> means() {
     return curves.entrySet().stream().map(curve -> curve.getValue().means(curve.getKey())).toList();
   }
 
   /** Returns the curves with at most so many of their logged values each. */
-  public List<ScriptSeries.Curve> curves(int max) {
+  public List<RunSeries.Curve> curves(int max) {
     return curves.entrySet().stream()
         .map(curve -> curve.getValue().curve(curve.getKey(), max))
         .toList();

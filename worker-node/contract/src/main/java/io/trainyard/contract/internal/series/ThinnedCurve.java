@@ -1,6 +1,6 @@
 package io.trainyard.contract.internal.series;
 
-import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -53,7 +53,7 @@ final class ThinnedCurve {
   }
 
   /** Each point that was sent stands for an equal share of the logged values. */
-  static ThinnedCurve of(ScriptSeries.Curve sent) {
+  static ThinnedCurve of(RunSeries.Curve sent) {
     ThinnedCurve curve = new ThinnedCurve();
     int size = sent.values().size();
     for (int i = 0; i < size; i++) {
@@ -87,10 +87,10 @@ final class ThinnedCurve {
   }
 
   /** Returns at most {@code max} of the logged values; {@code max} is at least 6. */
-  ScriptSeries.Curve curve(String name, int max) {
+  RunSeries.Curve curve(String name, int max) {
     ThinnedCurve smaller = of(stored());
     smaller.keepAtMost(max);
-    return new ScriptSeries.Curve(
+    return new RunSeries.Curve(
         name,
         smaller.kept.stream().map(Logged::step).toList(),
         smaller.kept.stream().map(Logged::value).toList(),
@@ -100,9 +100,9 @@ final class ThinnedCurve {
   }
 
   /** Returns the curve with the means as its values. */
-  ScriptSeries.Curve means(String name) {
+  RunSeries.Curve means(String name) {
     List<Double> means = buckets.stream().map(Bucket::mean).toList();
-    return new ScriptSeries.Curve(
+    return new RunSeries.Curve(
         name, buckets.stream().map(Bucket::step).toList(), means, means, count, last());
   }
 

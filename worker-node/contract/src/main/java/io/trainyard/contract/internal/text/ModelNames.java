@@ -7,6 +7,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchView;
@@ -24,10 +25,11 @@ public record ModelNames(Sentences sentences) {
     if (run.script() != null) {
       return sentences.get("model.script", run.script().spec().title());
     }
-    if (run.labelKind().hasBoxes()) {
-      return detector(encoderOf(run.hyperparameters()));
-    }
-    return of(run.model(), encoderOf(run.hyperparameters()), run.hasAdapters(), run.hasTrees());
+    TrainingWork training = run.training();
+    String encoder = encoderOf(training.hyperparameters());
+    return training.labelKind().hasBoxes()
+        ? detector(encoder)
+        : of(training.model(), encoder, training.hasAdapters(), training.hasTrees());
   }
 
   public String of(ModelView model) {
@@ -63,7 +65,7 @@ public record ModelNames(Sentences sentences) {
 
   /** The size of the model of a run that has succeeded, as it is exported. */
   public String size(RunView run) {
-    long encoder = Encoder.bytesInExport(run.hyperparameters());
+    long encoder = Encoder.bytesInExport(run.training().hyperparameters());
     String bytes =
         sentences.numbers().bytes(Objects.requireNonNull(run.result()).modelBytes() + encoder);
     return encoder == 0 ? bytes : sentences.get("model.sizeWithEncoder", bytes);

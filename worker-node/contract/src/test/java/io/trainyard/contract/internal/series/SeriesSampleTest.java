@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.script.ScriptPoint;
-import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -36,7 +36,7 @@ class SeriesSampleTest {
     }
     int max = 10 + random.nextInt(SeriesSample.MAX_POINTS - 9);
 
-    ScriptSeries.Curve curve = sample.curves(max).get(0);
+    RunSeries.Curve curve = sample.curves(max).get(0);
 
     assertThat(curve.count()).isEqualTo(values.length);
     assertThat(curve.last()).isEqualTo(values[values.length - 1]);
@@ -49,7 +49,7 @@ class SeriesSampleTest {
         .isEqualTo(curve.steps().stream().map(step -> values[step.intValue()]).toList())
         .contains(
             Arrays.stream(values).min().orElseThrow(), Arrays.stream(values).max().orElseThrow());
-    ScriptSeries.Curve means = sample.means().get(0);
+    RunSeries.Curve means = sample.means().get(0);
     int from = 0;
     for (int i = 0; i < means.steps().size(); i++) {
       int to = means.steps().get(i).intValue() + 1;
@@ -64,7 +64,7 @@ class SeriesSampleTest {
     Map<Integer, Double> odd =
         Map.of(0, Double.NaN, 7, Double.POSITIVE_INFINITY, 8, 50.0, 9, 0.01, 3_999, 2.0);
 
-    ScriptSeries.Curve curve =
+    RunSeries.Curve curve =
         logged(step -> odd.getOrDefault(step, step < 4_000 ? 1 : Double.NaN)).curves(10).get(0);
 
     assertThat(curve.values()).containsSubsequence(50.0, 0.01, 2.0).endsWith(Double.NaN);
@@ -73,11 +73,11 @@ class SeriesSampleTest {
   @Test
   void aCurveThatWasSentKeepsEachSpikeAndItsMeanWhenItIsContinued() {
     SeriesSample master = logged(step -> step % 1_000 == 500 ? 49 + step / 500 : 1);
-    SeriesSample window = SeriesSample.of(new ScriptSeries(1, master.curves(1_000), null, null));
+    SeriesSample window = SeriesSample.of(new RunSeries(1, master.curves(1_000), null, null));
 
     window.add(2, Collections.nCopies(5_000, new ScriptPoint(5_000, 0, Map.of("x", 1.0))));
 
-    ScriptSeries.Curve curve = window.curve("x");
+    RunSeries.Curve curve = window.curve("x");
     assertThat(curve.count()).isEqualTo(10_000);
     assertThat(curve.values()).containsSubsequence(50.0, 52.0, 54.0, 56.0, 58.0);
     assertThat(curve.means().get(curve.steps().indexOf(500L))).isBetween(2.0, 8.0);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -72,6 +73,13 @@ final class JsonSchemas {
     for (RecordComponent component : type.getRecordComponents()) {
       if (component.getAccessor().isAnnotationPresent(JsonAnyGetter.class)) {
         HyperparameterSchemas.additional().forEach(properties::set);
+        continue;
+      }
+      if (component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
+        // A field of one alternative is missing in the others, so none is required.
+        for (Class<?> alternative : component.getType().getPermittedSubclasses()) {
+          properties.setAll(object(alternative).withObjectProperty("properties"));
+        }
         continue;
       }
       boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);

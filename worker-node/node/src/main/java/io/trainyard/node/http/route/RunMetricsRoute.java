@@ -3,7 +3,9 @@ package io.trainyard.node.http.route;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.ResponseOptions;
@@ -36,11 +38,19 @@ public record RunMetricsRoute(
 
   public void addTo(RouteHandlers handlers) {
     handlers.onEventLoop(Route.RUN_METRICS, this::send);
+    handlers.onExecutor(Route.RUN_SERIES, executor, this::series);
     handlers.onExecutor(
         Route.RUN_NETWORK,
         executor,
         NETWORK_TIMEOUT,
         request -> runs.network(runs.idOf(request.pathParameter("run"))));
+  }
+
+  private RunSeries series(RouteRequest request) {
+    int most = SeriesSample.MAX_POINTS;
+    return runs.series(
+        runs.idOf(request.pathParameter("run")),
+        request.intParameter("max", most, Runs.MIN_SAMPLED_POINTS, most));
   }
 
   private void send(RoutingContext routing) {

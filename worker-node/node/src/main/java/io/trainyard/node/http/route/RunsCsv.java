@@ -1,12 +1,11 @@
 package io.trainyard.node.http.route;
 
-import io.trainyard.contract.internal.facts.ScriptFacts;
-import io.trainyard.contract.internal.layers.LayerSettings;
-import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.ScriptWork;
+import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptView;
@@ -37,14 +36,11 @@ final class RunsCsv {
   /** The prefixes keep users' names apart from other columns, and from becoming formulas. */
   private static void addScripts(CsvColumns<RunView> columns, List<ScriptView> scripts) {
     columns
-        .add(
-            "command",
-            RunView::script,
-            script -> new ScriptFacts(script, Sentences.PLAIN).command())
+        .add("command", RunView::script, script -> script.spec().commandLine())
         .add("commit", RunView::script, script -> script.spec().commit())
         .add("exitCode", RunView::script, ScriptView::exitCode)
         .add("step", RunView::script, script -> script.summary().step());
-    addNamed(columns, scripts, "config.", ScriptView::config);
+    addNamed(columns, scripts, ScriptWork.CONFIG, ScriptView::config);
     addNamed(columns, scripts, "latest.", script -> script.summary().latest());
   }
 
@@ -69,8 +65,8 @@ final class RunsCsv {
             .add("runId", RunView::runId)
             .add("name", RunView::name)
             .add("state", RunView::state)
-            .add("model", RunView::modelName)
-            .add("dataset", run -> run.script() == null ? run.dataset() : null)
+            .add("model", run -> run.work().modelName())
+            .add("dataset", run -> run.asTraining().map(TrainingWork::dataset).orElse(null))
             .add("datasetId", RunView::datasetId)
             .add("tags", RunView::tags)
             .add("notes", RunView::notes)
@@ -82,14 +78,14 @@ final class RunsCsv {
             .add("endedAt", RunView::endedAt);
     addResult(columns);
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.all()) {
-      columns.add(setting.key(), run -> value(setting, run));
+      columns.add(setting.key(), run -> run.work().setting(setting.key()));
     }
     return columns.add("submittedBy", RunView::submittedBy);
   }
 
   private static void addResult(CsvColumns<RunView> columns) {
     columns
-        .add("metric", run -> run.script() == null ? run.scoreMetric().word() : null)
+        .add("metric", run -> run.asTraining().map(work -> work.scoreMetric().word()).orElse(null))
         .add("validationScore", RunsCsv::validationScore, Score::value)
         .add("testScore", RunView::testScore, Score::value)
         .add("estimate", RunsCsv::estimate, Estimate::value)
@@ -106,12 +102,5 @@ final class RunsCsv {
 
   private static @Nullable Estimate estimate(RunView run) {
     return run.result() == null ? null : run.result().estimate();
-  }
-
-  private static @Nullable Object value(HyperparameterDefinition<?> setting, RunView run) {
-    return run.script() == null
-            && LayerSettings.applies(setting, run.model(), run.hyperparameters())
-        ? run.hyperparameters().get(setting, run.model())
-        : null;
   }
 }

@@ -1,13 +1,11 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
@@ -35,7 +33,6 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             Route.SCRIPT_END,
             executors.scripts(),
             request -> scripts.end(run(request), request.json(ScriptEnd.class)))
-        .onExecutor(Route.SCRIPT_SERIES, executors.histories(), this::series)
         .onExecutor(
             Route.SCRIPT_ARCHIVE,
             executors.scripts(),
@@ -53,12 +50,6 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             request.admission().submitter(),
             request.idempotencyKey());
     return RouteResponse.accepted(run).withLocation(Route.RUN.with(run.runId()));
-  }
-
-  private ScriptSeries series(RouteRequest request) {
-    int most = SeriesSample.MAX_POINTS;
-    return scripts.series(
-        run(request), request.intParameter("max", most, Runs.MIN_SAMPLED_POINTS, most));
   }
 
   private void send(RoutingContext routing) {

@@ -61,7 +61,8 @@ record ChangeFinder(ImprovementFinder improvements) {
             .anyMatch(
                 remedy ->
                     SettingChange.of(remedy, view(run)).isEmpty()
-                        && SettingChange.between(view(adviser), view(run), RunView::dataset)
+                        && SettingChange.between(
+                                view(adviser), view(run), shown -> shown.training().dataset())
                             .containsAll(SettingChange.of(remedy, view(adviser))));
   }
 
@@ -92,11 +93,13 @@ record ChangeFinder(ImprovementFinder improvements) {
   private String versionName(RunView run) {
     String id = Objects.requireNonNull(run.datasetId());
     VersionChain stored = improvements.datasets().apply(id).orElse(null);
-    if (stored == null || id.startsWith(run.dataset())) {
+    if (stored == null || id.startsWith(run.training().dataset())) {
       return id.substring(0, Math.min(8, id.length()));
     }
     StoredVersion version = stored.manifest().version();
-    return run.dataset().split("@", 2)[0] + "@" + (version == null ? 1 : version.info().number());
+    return run.training().dataset().split("@", 2)[0]
+        + "@"
+        + (version == null ? 1 : version.info().number());
   }
 
   private static @Nullable Score validationScore(Run run) {

@@ -203,14 +203,14 @@ public record ImprovementFinder(
 
   /** The same time can give far more epochs, for example if the pictures are encoded already. */
   private static boolean trainedAlike(Run earlier, Run later) {
-    Hyperparameters settings = earlier.spec().hyperparameters();
+    Hyperparameters settings = earlier.training().hyperparameters();
     IntSummaryStatistics epochs =
         Stream.of(earlier, later)
             .flatMap(run -> Stream.ofNullable(run.result()))
             .mapToInt(RunResult::epochs)
             .summaryStatistics();
-    return earlier.spec().model() == later.spec().model()
-        && settings.equals(later.spec().hyperparameters())
+    return earlier.training().model() == later.training().model()
+        && settings.equals(later.training().hyperparameters())
         && (TimeText.secondsOf(settings) == 0 || 2L * epochs.getMax() <= 3L * epochs.getMin());
   }
 

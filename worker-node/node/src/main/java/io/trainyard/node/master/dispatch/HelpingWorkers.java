@@ -1,6 +1,7 @@
 package io.trainyard.node.master.dispatch;
 
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.choice.ClusterThreads;
@@ -65,11 +66,13 @@ final class HelpingWorkers {
   }
 
   private boolean isOpenTo(String workerId, Run run) {
-    Integer workers = run.spec().workers();
+
     return run.submission().trial() == null
-        && !run.isScript()
+        && run.spec() instanceof TrainingSpec training
         && run.phase() instanceof RunPhase.Owned owned
-        && (workers == null ? !shareCores(workerId, owned.owner().workerId()) : workers > 1);
+        && (training.workers() == null
+            ? !shareCores(workerId, owned.owner().workerId())
+            : training.workers() > 1);
   }
 
   private boolean shareCores(String worker, String other) {

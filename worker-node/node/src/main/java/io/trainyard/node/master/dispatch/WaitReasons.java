@@ -1,10 +1,10 @@
 package io.trainyard.node.master.dispatch;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.master.WorkerRegistry;
@@ -31,7 +31,9 @@ public record WaitReasons(
    */
   boolean isBeingLookedUp(Run run) {
     DatasetReadiness.Answer dataset =
-        run.datasetId() == null && !run.isScript() ? datasets.lookUp(run.spec().dataset()) : null;
+        run.datasetId() == null && run.spec() instanceof TrainingSpec training
+            ? datasets.lookUp(training.dataset())
+            : null;
     return dataset instanceof DatasetReadiness.Answer.Confirming
         || (dataset instanceof DatasetReadiness.Answer.Pending pending
             && is(pending.reason(), ReasonCode.DATASET_LOOKUP))
@@ -54,13 +56,13 @@ public record WaitReasons(
     }
     if (run.datasetId() != null) {
       // Only a look-up finds the earlier versions, with whose models the run is compared.
-      String ref = run.spec().dataset();
+      String ref = run.training().dataset();
       boolean unknown =
           (ref.contains("@") || ref.equals(run.datasetId()))
               && datasets.lookUp(run.datasetId()) instanceof DatasetReadiness.Answer.Pending;
       return unknown ? Optional.empty() : Optional.of(run.datasetId());
     }
-    return datasets.lookUp(run.spec().dataset()) instanceof DatasetReadiness.Answer.Ready ready
+    return datasets.lookUp(run.training().dataset()) instanceof DatasetReadiness.Answer.Ready ready
         ? Optional.of(ready.idAt(run.submission().submittedAt()))
         : Optional.empty();
   }
@@ -83,7 +85,8 @@ public record WaitReasons(
   }
 
   private WeightsReadiness.Answer weightsOf(Run run) {
-    return Encoder.of(run.spec().hyperparameters())
+    return run.spec()
+        .encoder()
         .map(encoder -> weights.lookUp(run.id(), encoder))
         .orElseGet(WeightsReadiness.Answer.Ready::new);
   }
@@ -100,7 +103,7 @@ public record WaitReasons(
       return explainSlots(run, registry);
     }
     if (run.datasetId() == null) {
-      DatasetReadiness.Answer answer = datasets.lookUp(run.spec().dataset());
+      DatasetReadiness.Answer answer = datasets.lookUp(run.training().dataset());
       if (answer instanceof DatasetReadiness.Answer.Pending pending) {
         return pending.reason();
       }

@@ -55,7 +55,7 @@ record OpenModel(
         notes,
         file.run().id(),
         file.run().annotations().name(),
-        file.run().spec().model(),
+        file.run().training().model(),
         file.stage(),
         file.blobId(),
         file.epoch(),

@@ -8,8 +8,8 @@ import static io.trainyard.engine.diagnosis.Thresholds.rounded;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
-import io.trainyard.contract.script.ScriptSeries;
-import io.trainyard.contract.script.ScriptSeries.Curve;
+import io.trainyard.contract.telemetry.RunSeries;
+import io.trainyard.contract.telemetry.RunSeries.Curve;
 import io.trainyard.engine.diagnosis.LayerEvidence;
 import io.trainyard.engine.diagnosis.ValidationLossCurve;
 import java.util.List;
@@ -37,7 +37,7 @@ record CurveRules(Curve curve) {
    */
   private static final double SAME_SCALE = 2;
 
-  static Optional<CurveRules> of(ScriptSeries series) {
+  static Optional<CurveRules> of(RunSeries series) {
     return series.curve(series.loss()).filter(it -> !it.values().isEmpty()).map(CurveRules::new);
   }
 

@@ -6,8 +6,8 @@ import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.script.ScriptStep;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param measurements what {@code watch} has sent, oldest first
  */
 public record ScriptEvidence(
-    ScriptSeries series, List<LayerView> layers, List<Measurement> measurements, boolean ended) {
+    RunSeries series, List<LayerView> layers, List<Measurement> measurements, boolean ended) {
   /** One odd step, such as the first or one that a gradient scaler repeats, is no habit. */
   private static final int CONFIRMING = 2;
 

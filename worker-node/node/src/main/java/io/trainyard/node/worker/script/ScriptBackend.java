@@ -5,6 +5,7 @@ import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.internal.queue.ScriptWorkspace;
 import io.trainyard.contract.internal.script.ScriptHost;
 import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.node.helper.RunToHelp;
@@ -76,7 +77,7 @@ public final class ScriptBackend implements TrainingBackend {
 
   @Override
   public TrainingSession start(AttemptSpec attempt, TrainingSessionListener listener) {
-    if (attempt.spec().script() == null) {
+    if (attempt.spec() instanceof TrainingSpec) {
       return engine.start(attempt, listener);
     }
     engine.help(current -> Optional.empty());

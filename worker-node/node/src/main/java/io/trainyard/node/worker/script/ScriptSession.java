@@ -60,7 +60,7 @@ final class ScriptSession implements TrainingSession, Runnable {
       ScriptResources resources,
       GpuLease gpus) {
     this.attempt = attempt;
-    this.script = Objects.requireNonNull(attempt.spec().script());
+    this.script = attempt.spec().asScript().orElseThrow();
     this.listener = listener;
     this.resources = resources;
     this.gpus = gpus;

@@ -2,7 +2,7 @@ package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.TimeText;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -42,7 +42,7 @@ record AttemptTrainer(
 
   /** Adds the time budget of the run, if it has one. */
   static TrainingJob withBudget(
-      TrainingJob job, RunSpec run, TrainingData data, double loadSeconds) {
+      TrainingJob job, TrainingSpec run, TrainingData data, double loadSeconds) {
     long seconds = TimeText.secondsOf(run.hyperparameters());
     return seconds == 0
         ? job
@@ -137,7 +137,7 @@ record AttemptTrainer(
    * decides how batches are sharded, and so the exact model.
    */
   private @Nullable Integer requestedWorkers() {
-    Integer requested = attemptSpec.spec().workers();
+    Integer requested = attemptSpec.training().workers();
     if (requested != null && requested > 1 && !resources.exchange().reachesOthers()) {
       reporter.info(
           "one worker trains on all cores of this computer; several workers need the cluster");

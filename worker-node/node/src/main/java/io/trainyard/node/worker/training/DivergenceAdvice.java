@@ -48,7 +48,7 @@ final class DivergenceAdvice {
       TrainingOutcome.Diverged diverged,
       Optional<Long> storedIteration,
       double usualRate) {
-    double submittedRate = attempt.spec().hyperparameters().learningRate();
+    double submittedRate = attempt.training().hyperparameters().learningRate();
     double saferRate = SaferLearningRate.of(submittedRate, diverged.learningRate());
     String cause =
         "the learning rate of " + text(diverged.learningRate()) + " is probably too high. ";

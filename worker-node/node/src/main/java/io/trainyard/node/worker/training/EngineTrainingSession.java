@@ -228,11 +228,11 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       ModelProvenance provenance, DatasetManifest manifest, StartingState startingState) {}
 
   private Prepared prepare() {
-    attemptSpec.spec().hyperparameters().requireKnown();
+    attemptSpec.training().hyperparameters().requireKnown();
     DatasetManifest manifest =
         control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId()));
     ModelProvenance submitted =
-        RunDatasets.provenance(attemptSpec.spec(), attemptSpec.datasetId(), manifest);
+        RunDatasets.provenance(attemptSpec.training(), attemptSpec.datasetId(), manifest);
     submitted.layout();
     StartingStateFinder finder = new StartingStateFinder(resources.blobs(), manifest.original());
     return new Prepared(
@@ -277,9 +277,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       ModelMaker modelMaker)
       throws IOException {
     TrainingData data = TrainingData.of(attemptSpec.datasetId(), prepared.manifest());
-    Hyperparameters usual = data.usualFor(attemptSpec.spec());
+    Hyperparameters usual = data.usualFor(attemptSpec.training());
     Diagnosis diagnosis =
-        new Diagnosis(job, usual, data.isQuick(attemptSpec.spec()), attemptSpec.failed());
+        new Diagnosis(job, usual, data.isQuick(attemptSpec.training()), attemptSpec.failed());
     double loadSeconds = (System.nanoTime() - loadStart) / NANOS_PER_SECOND;
     DataChanges changes =
         new OriginalLabels(resources.data().versions(prepared.manifest(), control::retryUntilStop))
@@ -293,7 +293,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             saved -> listener.checkpointSaved(saved.outOf(reporter.progress().totalIterations())));
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     boolean mayGetHelp =
-        resources.exchange().reachesOthers() && !Objects.equals(attemptSpec.spec().workers(), 1);
+        resources.exchange().reachesOthers()
+            && !Objects.equals(attemptSpec.training().workers(), 1);
     HelperPredictions predictions =
         new HelperPredictions(
             resources.exchange(),
@@ -307,7 +308,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       outcome =
           new AttemptTrainer(attemptSpec, resources, ledger, reporter, control)
               .train(
-                  AttemptTrainer.withBudget(job, attemptSpec.spec(), data, loadSeconds),
+                  AttemptTrainer.withBudget(job, attemptSpec.training(), data, loadSeconds),
                   new EngineTrainingListener(
                       reporter,
                       control,

@@ -18,7 +18,7 @@ final class MissingEncoderFinding {
   private MissingEncoderFinding() {}
 
   static Assessment mark(Assessment assessment, AttemptSpec attempt) {
-    return Optional.ofNullable(attempt.spec().choice())
+    return Optional.ofNullable(attempt.training().choice())
         .flatMap(ModelChoice::missedEncoder)
         .map(
             encoder ->

@@ -1,7 +1,7 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ChunkSource;
 import io.trainyard.data.item.ItemSelector;
@@ -247,7 +247,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   }
 
   /** Describes a run as it was submitted. */
-  static ModelProvenance provenance(RunSpec spec, String datasetId, DatasetManifest manifest) {
+  static ModelProvenance provenance(TrainingSpec spec, String datasetId, DatasetManifest manifest) {
     return ModelProvenance.untrained(
         spec.model(),
         datasetId,

@@ -31,7 +31,7 @@ final class RunMeters implements AutoCloseable {
             MetricNames.RUN,
             attemptSpec.runId(),
             MetricNames.MODEL,
-            attemptSpec.spec().model().name().toLowerCase(Locale.ROOT));
+            attemptSpec.training().model().name().toLowerCase(Locale.ROOT));
     this.gauges =
         List.of(
             register(MetricNames.RUN_LOSS, tags, reporter, run -> orNaN(run.progress().loss())),

@@ -72,7 +72,7 @@ final class RunReporter {
     this.metrics = metrics;
     this.clock = clock;
     this.nanoTime = nanoTime;
-    int epochs = attemptSpec.spec().hyperparameters().epochs();
+    int epochs = attemptSpec.training().hyperparameters().epochs();
     this.progress =
         RunProgress.ofOneWorker(
             attemptSpec.runId(),
@@ -194,7 +194,7 @@ final class RunReporter {
   }
 
   private boolean hasMoreEpochs() {
-    return Stream.ofNullable(attemptSpec.spec().choice())
+    return Stream.ofNullable(attemptSpec.training().choice())
         .flatMap(choice -> choice.codedReasons().stream())
         .anyMatch(reason -> reason.code().equals(ReasonCode.SHARED_EPOCHS.name()));
   }

@@ -8,7 +8,7 @@ import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemContent;
@@ -115,7 +115,7 @@ class FineTuningHelperIT {
             Network.fineTuning(encoder),
             Optional.empty(),
             () -> {});
-    RunSpec spec = RunSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), null);
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "data", SETTINGS, null, List.of(), null);
     return new TaskExecutor(
         new RunToHelp("run", 1, spec, "data"), data, ITEMS, "helper", exchange, System::nanoTime);
   }

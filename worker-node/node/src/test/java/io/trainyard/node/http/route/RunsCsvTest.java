@@ -38,7 +38,7 @@ class RunsCsvTest {
             "'=1+1",
             "a, \"b\"\nc",
             "'@x,y",
-            Integer.toString(run.hyperparameters().epochs()));
+            Integer.toString(run.training().hyperparameters().epochs()));
     assertThat(Csv.read(csv)).isEmpty();
   }
 

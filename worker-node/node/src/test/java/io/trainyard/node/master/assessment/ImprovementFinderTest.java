@@ -23,7 +23,7 @@ import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
@@ -197,7 +197,7 @@ class ImprovementFinderTest {
 
   @Test
   void aRunThatFollowsTheAdviceToTrainIsComparedWithItsAdviser() throws IOException {
-    Hyperparameters usual = RunScenario.spec().hyperparameters();
+    Hyperparameters usual = RunScenario.spec().training().hyperparameters();
     Hyperparameters advised = usual.with(HyperparameterCatalog.ENCODER, "minilm");
     Finding advice =
         FindingCode.WEAKER_MODEL.with(Remedy.trainWithEncoder("v1", "minilm"), "minilm");
@@ -272,7 +272,7 @@ class ImprovementFinderTest {
         "warned",
         "v1",
         null,
-        RunScenario.spec().hyperparameters(),
+        RunScenario.spec().training().hyperparameters(),
         Json.read(Json.bytes(result), RunResult.class));
 
     assertThat(List.of(find("warned", "first"), find("warned", "poor"), find("first", "warned")))
@@ -286,7 +286,7 @@ class ImprovementFinderTest {
     if (answers != null) {
       blobs.put(id, answers.bytes());
     }
-    Hyperparameters usual = RunScenario.spec().hyperparameters();
+    Hyperparameters usual = RunScenario.spec().training().hyperparameters();
     train(
         id,
         dataset,
@@ -301,7 +301,7 @@ class ImprovementFinderTest {
       @Nullable String parent,
       Hyperparameters settings,
       RunResult result) {
-    RunSpec spec = RunSpec.of(ModelType.MLP, "photos", settings, null, List.of());
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "photos", settings, null, List.of());
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
     scenario
         .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null, null))

@@ -4,7 +4,7 @@ import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.master.InMemoryJournal;
@@ -34,7 +34,7 @@ abstract class MasterCoreFixture {
 
   RunScenario submitWithEncoder(String runId) {
     Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 1, Map.of("encoder", "resnet18"));
-    RunSpec spec = RunSpec.of(ModelType.MLP, "photos", settings, null, List.of());
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "photos", settings, null, List.of());
     return scenario.then(JournalEvent.Submitted.of(runId, spec, "hash"));
   }
 

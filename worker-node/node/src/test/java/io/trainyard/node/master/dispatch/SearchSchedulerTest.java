@@ -14,10 +14,10 @@ import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchMethod;
@@ -61,7 +61,7 @@ class SearchSchedulerTest {
 
     assertThat(trials()).hasSize(2);
     assertThat(trials()).extracting(Run::state).containsOnly(RunState.STARTING);
-    assertThat(trials().get(0).spec().workers()).isEqualTo(1);
+    assertThat(trials().get(0).spec().training().workers()).isEqualTo(1);
     assertThat(trials().get(0).priority()).isEqualTo(-100);
   }
 
@@ -215,7 +215,8 @@ class SearchSchedulerTest {
   void labelsTheBestModelAtTheEnd() {
     SearchSpec usual = SearchScenario.spec(SearchMethod.RANDOM, 2);
     Hyperparameters settings = usual.run().hyperparameters();
-    RunSpec named = RunSpec.of(ModelType.MLP, "mnist", settings, "My digits", List.of(), 1);
+    TrainingSpec named =
+        TrainingSpec.of(ModelType.MLP, "mnist", settings, "My digits", List.of(), 1);
     scenario
         .submitted(new SearchSpec(usual.method(), usual.space(), 2, null, named, null, -100))
         .runningTrial()
@@ -248,7 +249,7 @@ class SearchSchedulerTest {
 
   private void submitUsersRun(String runId, @Nullable Integer workers) {
     Hyperparameters settings = Hyperparameters.defaultsOf(ModelType.MLP);
-    RunSpec spec = RunSpec.of(ModelType.MLP, "mnist", settings, null, List.of(), workers);
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "mnist", settings, null, List.of(), workers);
     journal.scenario.then(Submitted.of(runId, spec, "hash"));
   }
 

@@ -28,11 +28,11 @@ import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
-import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.script.ScriptStep;
 import io.trainyard.contract.script.ScriptStep.IdleLayer;
 import io.trainyard.contract.script.ScriptStep.Input;
 import io.trainyard.contract.script.ScriptStep.Output;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.node.script.diagnosis.ScriptEvidence.Measurement;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +89,7 @@ class ScriptDiagnosisTest {
     }
 
     List<Finding> findings() {
-      List<ScriptSeries.Curve> curves = new ArrayList<>(List.of(curve("loss", loss, 1)));
+      List<RunSeries.Curve> curves = new ArrayList<>(List.of(curve("loss", loss, 1)));
       Stream.ofNullable(validation).forEach(it -> curves.add(curve("val", it, 20)));
       Stream.of(rate).filter(any -> logsRate).forEach(it -> curves.add(curve("lr-Adam", it, 10)));
       List<LayerView> layers =
@@ -109,17 +109,16 @@ class ScriptDiagnosisTest {
               .toList();
       return ScriptDiagnosis.of(
           new ScriptEvidence(
-              new ScriptSeries(1, curves, lossName, "val"),
+              new RunSeries(1, curves, lossName, "val"),
               layers,
               measured.stream().map(this::measurement).toList(),
               ended));
     }
 
-    private ScriptSeries.Curve curve(String name, LongToDoubleFunction value, int every) {
+    private RunSeries.Curve curve(String name, LongToDoubleFunction value, int every) {
       List<Long> at = LongStream.rangeClosed(0, steps / every).mapToObj(i -> i * every).toList();
       List<Double> values = at.stream().map(value::applyAsDouble).toList();
-      return new ScriptSeries.Curve(
-          name, at, values, values, at.size(), value.applyAsDouble(steps));
+      return new RunSeries.Curve(name, at, values, values, at.size(), value.applyAsDouble(steps));
     }
 
     private Measurement measurement(long at) {

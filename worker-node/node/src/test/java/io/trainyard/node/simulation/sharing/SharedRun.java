@@ -7,8 +7,8 @@ import io.trainyard.contract.run.Bottleneck;
 import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
@@ -116,7 +116,7 @@ final class SharedRun {
   }
 
   Optional<RunToHelp> toHelp() {
-    RunSpec spec = RunSpec.of(ModelType.MLP, "data", settings, null, List.of(), null);
+    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "data", settings, null, List.of(), null);
     return Optional.of(new RunToHelp("run", attempt, spec, "data")).filter(any -> outcome == null);
   }
 

@@ -57,7 +57,8 @@ class DivergenceAdviceTest {
   @ParameterizedTest
   @CsvSource({"LEARNING_RATE_TOO_HIGH, 0.00001", "LEARNING_RATE_TOO_LOW, 0.00032"})
   void aNewRunDoesNotGetTheRateWithWhichAnAncestorHasFailed(String cause, String advised) {
-    Hyperparameters earlier = RunScenario.spec().hyperparameters().withLearningRate(0.0001);
+    Hyperparameters earlier =
+        RunScenario.spec().training().hyperparameters().withLearningRate(0.0001);
     FailedSettings failed =
         new FailedSettings(List.of(new FailedSettings.Failure(earlier, cause, Remedy.none())));
     AttemptSpec clone =

@@ -3,7 +3,7 @@ package io.trainyard.node.worker.training;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
@@ -124,7 +124,8 @@ public final class LargeNetworkMain implements TrainingListener {
 
   private void save(TrainingJob job, TrainingOutcome outcome, Path folder) throws IOException {
     Path model = folder.resolve("model.zip");
-    RunSpec spec = RunSpec.of(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
+    TrainingSpec spec =
+        TrainingSpec.of(ModelType.MLP, "d", submitted.hyperparameters(), null, List.of(), 1);
     new ModelSaver(
             (kind, content, attributes) ->
                 store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.dataset.DatasetsService;
@@ -43,7 +43,8 @@ class LowLearningRateTest {
           String dataset = storeTickets(datasets);
           Hyperparameters settings =
               new Hyperparameters(10, 16, 2e-5, 1, Map.of("units", List.of(32)));
-          RunSpec spec = RunSpec.of(ModelType.MLP, "tickets", settings, null, List.of(), 1);
+          TrainingSpec spec =
+              TrainingSpec.of(ModelType.MLP, "tickets", settings, null, List.of(), 1);
           AttemptSpec attempt =
               new AttemptSpec(
                   "a",

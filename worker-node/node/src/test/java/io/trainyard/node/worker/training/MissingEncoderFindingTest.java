@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.ModelChoice;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
@@ -47,7 +47,7 @@ class MissingEncoderFindingTest {
   }
 
   private static List<Finding> marked(ReasonCode why, Object... values) {
-    RunSpec spec =
+    TrainingSpec spec =
         RunScenario.spec().withChoice(new ModelChoice("", List.of(CodedReason.of(why, values))));
     AttemptSpec attempt =
         new AttemptSpec(

@@ -207,6 +207,20 @@ routes:
       - UNSUPPORTED_SHAPE
       - IDEMPOTENCY_CONFLICT
 
+  RUN_SERIES:
+    summary: Get the curves of a run
+    description: >-
+      Returns each metric as a curve of logged values. A long curve keeps its first and last value,
+      and the lowest and highest of each group of neighbours; `means` has the mean around each value.
+      A training has `loss`, `accuracy`, `learningRate`, `imagesPerSecond`, `validationLoss`, and
+      `validationAccuracy` or `validationError`, with the iteration as the step.
+      The metrics of the run have all points; those of a script are in the field `script`.
+    query:
+      - name: max
+        description: The most points of a curve.
+        schema: {type: integer, minimum: 10, maximum: 1000, default: 1000}
+    errors: [CASSANDRA_UNAVAILABLE]
+
   RUN_METRICS:
     summary: Show a run's metrics
     description: >-

@@ -42,18 +42,6 @@ routes:
     description: Send it after the last batch. A run that has ended keeps its state.
     errors: [ILLEGAL_TRANSITION, OUTCOME_UNKNOWN]
 
-  SCRIPT_SERIES:
-    summary: Get the curves of a script
-    description: >-
-      Returns each metric as a curve of logged values. A long curve keeps its first and last value,
-      and the lowest and highest of each group of neighbours; `means` has the mean around each value.
-      The metrics of the run have all points, in the field `script`.
-    query:
-      - name: max
-        description: The most points of a curve.
-        schema: {type: integer, minimum: 10, maximum: 1000, default: 1000}
-    errors: [ILLEGAL_TRANSITION, CASSANDRA_UNAVAILABLE]
-
   SCRIPT_FILE:
     summary: Download a file of a script
     description: Downloads one of the files that the run lists in `script.files`.

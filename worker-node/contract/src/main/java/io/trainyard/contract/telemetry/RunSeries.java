@@ -1,4 +1,4 @@
-package io.trainyard.contract.script;
+package io.trainyard.contract.telemetry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
@@ -6,20 +6,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The curves of a script, each thinned by itself.
+ * The named curves of a run, each thinned by itself. A script names its own; those of a training
+ * are named after the fields of its metrics.
  *
- * @param sequence they contain the batches up to this one
+ * @param sequence they contain the metrics up to this one
  * @param loss the name of the training loss, if one is recognised
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ScriptSeries(
+public record RunSeries(
     long sequence, List<Curve> curves, @Nullable String loss, @Nullable String validationLoss) {
+  public static final String LOSS = "loss";
+  public static final String VALIDATION_LOSS = "validationLoss";
+  public static final String VALIDATION_ACCURACY = "validationAccuracy";
+  public static final String VALIDATION_ERROR = "validationError";
+  public static final String SPEED = "imagesPerSecond";
+
   /**
    * One metric in the order in which it was logged. If it is too long, it has the first and the
    * last value, and the lowest and the highest of each group of neighbours.
    *
    * @param means for each value, the mean of those that were logged around it, for smoothing
-   * @param count how many values were logged
+   * @param count how many values a script has logged; for a training, how many its curve was chosen
+   *     from
    * @param last the last of them
    */
   public record Curve(
