@@ -18,7 +18,6 @@ import io.trainyard.data.DataKinds;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.Split;
-import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
@@ -61,7 +60,6 @@ public final class DatasetsService implements Datasets {
   private static final String MNIST_DIGEST = "mnist/1";
 
   private static final String SYNTHETIC_DIGEST = "synthetic-digits/1";
-  private static final String SYNTHETIC_SOURCE = "synthetic digits";
   private static final String UPLOAD = "upload";
 
   private final DatasetCatalog catalog;
@@ -142,19 +140,7 @@ public final class DatasetsService implements Datasets {
   private PublishedDataset openSynthetic(Ingest ingest) throws IOException {
     // The digits are generated, so there is no reading step to report.
     ingest.progress().stored(0, synthetic.training().items() + synthetic.test().items());
-    return ingest.storeItems(
-        new NewDatasetItems(
-            DatasetManifest.IMAGE_CLASSIFICATION,
-            synthetic.training(),
-            Optional.empty(),
-            Optional.of(synthetic.test()),
-            synthetic.balance(),
-            List.of(),
-            true,
-            SYNTHETIC_SOURCE,
-            List.of(),
-            null,
-            Arrangement.byPosition(synthetic.training(), /* withTest= */ true)));
+    return ingest.storeItems(synthetic.items());
   }
 
   @Override

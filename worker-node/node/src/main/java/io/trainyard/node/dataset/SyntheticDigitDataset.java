@@ -1,10 +1,13 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.ClassCount;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -15,6 +18,21 @@ import java.util.stream.IntStream;
 public record SyntheticDigitDataset(IndexedItems training, IndexedItems test) {
   private static final long TRAINING_SEED = 1;
   private static final long TEST_SEED = 2;
+
+  NewDatasetItems items() throws IOException {
+    return new NewDatasetItems(
+        DatasetManifest.IMAGE_CLASSIFICATION,
+        training,
+        Optional.empty(),
+        Optional.of(test),
+        balance(),
+        List.of(),
+        true,
+        "synthetic digits",
+        List.of(),
+        null,
+        Arrangement.byPosition(training, /* withTest= */ true));
+  }
 
   List<ClassCount> balance() throws IOException {
     long[] train = counts(training);
