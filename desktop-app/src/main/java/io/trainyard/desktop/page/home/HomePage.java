@@ -131,7 +131,7 @@ public final class HomePage extends Page {
     score.setMinWidth(Label.USE_PREF_SIZE);
     String data =
         entry.run().script() == null
-            ? context.snapshot().datasetOf(entry.run())
+            ? context.snapshot().datasets().of(entry.run())
             : texts.modelNames().of(entry.run());
     String about = entry.group() == null ? data : words.size(entry.group());
     Navigation go = context.navigation();

@@ -51,7 +51,7 @@ final class RunFilterBar extends FlowPane {
             () ->
                 items(
                     snapshot.get().runs().stream()
-                        .map(snapshot.get()::datasetOf)
+                        .map(snapshot.get().datasets()::of)
                         .filter(name -> !name.isEmpty())
                         .distinct()
                         .sorted(),

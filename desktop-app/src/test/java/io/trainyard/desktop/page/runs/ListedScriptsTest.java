@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptJob;
@@ -40,17 +42,17 @@ class ListedScriptsTest {
   }
 
   @Test
-  void filtersFindAScriptByWhatItIsAndNotByItsStandIns() {
+  void filtersFindAScriptByWhatItIsAndNotAsAModelOrDataset() {
     assertThat(finds(RunFilter.ALL.withScripts(), SCRIPT)).isTrue();
     assertThat(finds(RunFilter.ALL.withText("train.py"), SCRIPT)).isTrue();
     assertThat(finds(RunFilter.ALL.withScripts(), SampleRuns.run("a", RunState.RUNNING))).isFalse();
     assertThat(
             finds(
                 RunFilter.ALL.withModel(
-                    ModelOption.of(SCRIPT.training().model(), SCRIPT.training().hyperparameters())),
+                    ModelOption.of(ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP))),
                 SCRIPT))
         .isFalse();
-    assertThat(finds(RunFilter.ALL.withDataset(SCRIPT.training().dataset()), SCRIPT)).isFalse();
+    assertThat(finds(RunFilter.ALL.withDataset("train.py"), SCRIPT)).isFalse();
   }
 
   @Test

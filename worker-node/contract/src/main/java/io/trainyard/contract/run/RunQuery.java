@@ -50,7 +50,9 @@ public record RunQuery(
     NAME,
     /** The order of the queue: highest priority first, then earliest submission. */
     PRIORITY,
-    /** Highest test accuracy first; runs without one come last. */
+    /**
+     * Best score first: the test score, or what a script has logged; runs without one come last.
+     */
     ACCURACY
   }
 

@@ -6,14 +6,17 @@ import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.PriorityChanged;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunQuery.Archived;
 import io.trainyard.contract.run.RunQuery.Sort;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,15 @@ class RunSearchTest {
     assertThat(ids(usual(Sort.NAME))).containsExactly("second", "first", "done");
     assertThat(ids(usual(Sort.ACCURACY))).containsExactly("done", "second", "first");
     assertThat(ids(usual(Sort.CHANGED))).containsExactly("second", "first", "done");
+  }
+
+  @Test
+  void aScriptIsSortedByItsValidationAccuracy() {
+    ScriptSummary best = new ScriptSummary(9, Map.of("val/acc", 100.0), null, List.of());
+    scenario.tracked("script").submitted("newest");
+    scenario.then(new ScriptEvent.ScriptUpdated("script", null, null, best, null));
+
+    assertThat(ids(usual(Sort.ACCURACY))).startsWith("script", "done", "newest");
   }
 
   private List<String> ids(RunQuery query) {
