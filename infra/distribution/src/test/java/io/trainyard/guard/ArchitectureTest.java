@@ -353,9 +353,9 @@ class ArchitectureTest {
             "DatasetKind",
             "DatasetManifest",
             "DatasetView",
-            "DatasetsService",
             "IdxDatasetReader",
-            "ModelKinds");
+            "ModelKinds",
+            "SyntheticDigitDataset");
   }
 
   @ArchTest static final ArchRule nothingSleeps = SleepRule.RULE;
