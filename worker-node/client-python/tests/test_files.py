@@ -12,7 +12,7 @@ def test_a_cell_does_not_depend_on_the_other_rows(kind, tmp_path):
         pd.DataFrame({"a": pd.Series([1.0, 1.5, np.nan, np.inf], dtype=kind)}), tmp_path / "f"
     )
 
-    assert (tmp_path / "f").read_text().split() == ['"a"', '"1"', '"1.5"', '""', '""']
+    assert (tmp_path / "f").read_text("utf-8-sig").split() == ['"a"', '"1"', '"1.5"', '""', '""']
 
 
 def test_times(tmp_path):
@@ -20,7 +20,7 @@ def test_times(tmp_path):
     row = {("when", "day"): noon, "month": pd.Period("2026-03"), "took": pd.Timedelta("90s")}
     frames.write(pd.DataFrame([row]), tmp_path / "f")
 
-    assert (tmp_path / "f").read_text().splitlines() == [
+    assert (tmp_path / "f").read_text("utf-8-sig").splitlines() == [
         '"when.day","month","took"',
         '"2026-03-04 11:00:00","2026-03-01 00:00:00","90"',
     ]
@@ -30,7 +30,7 @@ def test_times_keep_their_fractions(tmp_path):
     times = pd.to_datetime(["2026-03-04 12:00:00.02", None], utc=True)
     frames.write(pd.DataFrame({"at": times, "row": [1, 2]}), tmp_path / "f")
 
-    rows = (tmp_path / "f").read_text().splitlines()
+    rows = (tmp_path / "f").read_text("utf-8-sig").splitlines()
     assert rows[1:] == ['"2026-03-04 12:00:00.020000",1', '"",2']
 
 

@@ -13,6 +13,7 @@ from . import frames, uploads
 from .errors import TrainyardError
 
 _MAX_TITLE_ROWS = 20
+_ENCODINGS = ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"]
 
 
 def rows(table: uploads.Data) -> tuple[list[dict[str, str]], str]:
@@ -32,16 +33,11 @@ def rows(table: uploads.Data) -> tuple[list[dict[str, str]], str]:
 
 
 def _decode(content: bytes) -> str:
-    """The header is ASCII, so UTF-16 without a mark shows by the place of its first zero."""
-    if content[:1] in (b"\0", b"\xfe"):
-        text = content.decode("utf-16-be")
-    elif content[:1] == b"\xff" or content[1:2] == b"\0":
-        text = content.decode("utf-16-le")
-    else:
-        try:
-            text = content.decode("utf-8")
-        except UnicodeDecodeError:
-            text = content.decode("cp1252", errors="replace")
+    # Imported late, so that a script on a worker can report without this package.
+    import chardet
+
+    found = chardet.detect(content, max_bytes=max(1, len(content)), include_encodings=_ENCODINGS)
+    text = content.decode(found["encoding"] or "utf-8", errors="replace")
     return unicodedata.normalize("NFC", text.removeprefix("\ufeff"))
 
 

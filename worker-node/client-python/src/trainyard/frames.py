@@ -68,8 +68,11 @@ def write(frame: pd.DataFrame, file: Path | io.StringIO) -> None:
     if len(set(names)) < len(names):
         raise TrainyardError("INVALID_REQUEST", "Each column of the frame needs its own name.")
     cells = {name: _cells(frame.iloc[:, place]).array for place, name in enumerate(names)}
-    # In quotes, a text that starts with # is no comment.
-    pd.DataFrame(cells).to_csv(file, index=False, quoting=csv.QUOTE_NONNUMERIC, float_format=_text)
+    # In quotes, a text that starts with # is no comment. With a byte order mark, the master does
+    # not have to guess the encoding.
+    pd.DataFrame(cells).to_csv(
+        file, index=False, quoting=csv.QUOTE_NONNUMERIC, float_format=_text, encoding="utf-8-sig"
+    )
 
 
 def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":

@@ -78,6 +78,7 @@ class Model:
         totals: bool = False,
         day_first: bool | None = None,
         threshold: float | None = None,
+        encoding: str | None = None,
     ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
@@ -91,14 +92,15 @@ class Model:
         "|", and each has a column such as `probability_red`; so has each of two classes.
 
         `day_first` says whether 03/04/2026 is in April. `attrs["notes"]` of the result has the
-        notes about a table as a whole, such as how its dates were read.
+        notes about a table as a whole, such as how its dates were read. `encoding` names that of a
+        table file, such as "windows-1250", if the detected one is wrong.
 
         A detector gives a row for each box whose probability reaches `threshold`, by default the
         model's own, with `xmin`, `ymin`, `xmax` and `ymax` in pixels of the upright picture. A
         picture without objects has one row of missing values.
         """
         return predictions.predict(
-            self._rest, self._route, items, strict, totals, day_first, threshold
+            self._rest, self._route, items, strict, totals, day_first, threshold, encoding
         )
 
     def save_coco(

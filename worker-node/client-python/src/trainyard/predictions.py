@@ -31,6 +31,7 @@ def predict(
     totals: bool = False,
     day_first: bool | None = None,
     threshold: float | None = None,
+    encoding: str | None = None,
 ) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     preparation = inputs.get("preparation", {})
@@ -39,6 +40,7 @@ def predict(
     query: Json = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
     query |= {} if day_first is None else {"dayFirst": day_first}
     query |= {} if threshold is None else {"threshold": threshold}
+    query |= {} if encoding is None else {"encoding": encoding}
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
     new = list(new) if isinstance(new, Iterator) else new
     if "boxLabel" in preparation:

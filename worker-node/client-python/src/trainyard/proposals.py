@@ -39,7 +39,7 @@ def propose(rest: Rest, route: str, new: Given) -> pd.DataFrame:
         raise TrainyardError("INVALID_REQUEST", "This model proposes labels for files, not frames.")
     # With a number, a row of gaps is no empty line.
     rows = frames.with_index(items, items.index.names).assign(trainyard_row=range(len(items)))
-    table = {"table": ("rows.csv", frames.as_csv(rows).encode())}
+    table = {"table": ("rows.csv", frames.as_csv(rows).encode("utf-8-sig"))}
     proposed = pd.DataFrame([_proposal(answer) for answer in _ask(rest, route, table)])
     labels = proposed["label"]
     if "numberLabel" not in preparation and "tagLabel" not in preparation:

@@ -28,7 +28,7 @@ PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
 _FORECAST = ["horizon", "every", "combine", "missing", "holidays", "keep_partial", "keep_far_times"]
-_PLAIN += ["tag_separator", "join_files", *_FORECAST]
+_PLAIN += ["tag_separator", "encoding", "join_files", *_FORECAST]
 OPTIONS = (*_PLAIN, "columns", "gaps", "decimal", "dates", "test", "plan", "yes")
 """The keywords that say how to read data. All others are settings of the run."""
 

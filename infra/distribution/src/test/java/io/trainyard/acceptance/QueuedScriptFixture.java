@@ -67,6 +67,7 @@ abstract class QueuedScriptFixture {
     wheel("httpx", "0.28", "Requires-Dist: base>=2\n");
     wheel("pandas", "2", "");
     wheel("tqdm", "5", "");
+    wheel("chardet", "7.9", "");
     cluster =
         TestCluster.embedded(
             Map.of(

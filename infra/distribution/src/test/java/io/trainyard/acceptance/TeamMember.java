@@ -7,7 +7,6 @@ import io.trainyard.client.DatasetFiles;
 import io.trainyard.client.NewDataset;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.run.ModelType;
@@ -63,28 +62,7 @@ record TeamMember(TestCluster cluster, String name, String token, TrainyardClien
   }
 
   private static NewDataset table(String name, Path file) {
-    return DatasetFiles.of(name, file, null)
-        .with(
-            new UploadOptions(
-                "fruit",
-                null,
-                null,
-                null,
-                null,
-                false,
-                null,
-                0,
-                null,
-                null,
-                Map.of(),
-                List.of(),
-                null,
-                null,
-                null,
-                null,
-                SeriesOptions.NONE,
-                null,
-                Map.of()));
+    return DatasetFiles.of(name, file, null).with(UploadOptions.of(Map.of("label", "fruit")));
   }
 
   RunView train(String dataset, String run) {

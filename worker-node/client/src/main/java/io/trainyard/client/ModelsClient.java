@@ -82,6 +82,11 @@ public final class ModelsClient {
     return with("dayFirst", dayFirst);
   }
 
+  /** A client that names the encoding of table files, instead of leaving it to detection. */
+  public ModelsClient encoding(String name) {
+    return with("encoding", name);
+  }
+
   /**
    * A client whose CSV files of predictions have the columns unfamiliar and notes after the answer.
    */
@@ -299,7 +304,8 @@ public final class ModelsClient {
 
   private Call predictions(String model) {
     Call call = Call.of(Route.MODEL_PREDICTIONS, model).asRepeatable().within(MANY_PREDICTIONS);
-    return withOptions(call, "totals", "remarks", PROBABILITIES, "strict", "dayFirst", "threshold");
+    return withOptions(
+        call, "totals", "remarks", PROBABILITIES, "strict", "dayFirst", "encoding", "threshold");
   }
 
   private Call withOptions(Call call, String... names) {

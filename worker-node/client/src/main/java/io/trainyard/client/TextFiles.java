@@ -1,12 +1,12 @@
 package io.trainyard.client;
 
 import io.trainyard.client.FileToClassify.Kind;
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,9 +67,10 @@ public record TextFiles(TablePreparation model) {
 
   private static String firstLine(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      String start = new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.UTF_8);
-      // Without these characters, the ASCII of UTF-16 and of a marked file is readable, too.
-      return start.replaceAll("[\\x00\uFEFF\uFFFD]", "").lines().findFirst().orElse("");
+      return TextEncoding.text(in.readNBytes(FIRST_LINE_BYTES), null)
+          .lines()
+          .findFirst()
+          .orElse("");
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, "\"" + file + "\" cannot be read: " + e.getMessage() + ".", e);

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.kind.recording;
 
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.dataset.RecordingSample;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ final class RecordingTable {
     if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
       return Optional.empty();
     }
-    List<List<String>> rows = rows(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+    List<List<String>> rows = rows(TextEncoding.text(Files.readAllBytes(file), null));
     List<String> names = preparation.channelNames();
     List<String> first = rows.isEmpty() ? List.of() : rows.get(0);
     boolean unnamed =
@@ -46,7 +46,7 @@ final class RecordingTable {
   }
 
   private static List<List<String>> rows(String text) {
-    List<String> lines = text.replaceAll("[\"\\uFEFF]", "").lines().toList();
+    List<String> lines = text.replace("\"", "").lines().toList();
     String first = lines.isEmpty() ? "" : lines.get(0);
     String separator = first.contains("\t") ? "\t" : first.contains(";") ? ";" : ",";
     return lines.stream()

@@ -38,6 +38,7 @@ final class UploadOptionsPane extends VBox {
   private final CheckBox boxes = new CheckBox();
   private final CheckBox merge = new CheckBox();
   private final CheckBox noHeader = new CheckBox();
+  private final TextField encoding = new TextField();
   private final TextField size = new TextField();
   private final CheckBox grey = new CheckBox();
   private final CheckBox series = new CheckBox();
@@ -70,6 +71,7 @@ final class UploadOptionsPane extends VBox {
     exclude(List.of(series, pictures));
     merge.setText(texts.get("datasets.reading.merge"));
     noHeader.setText(texts.get("datasets.reading.noHeader"));
+    encoding.setId("encoding");
     size.setId("picture-size");
     grey.setText(texts.get("datasets.reading.grey"));
     fields
@@ -86,6 +88,8 @@ final class UploadOptionsPane extends VBox {
             boxes,
             merge,
             noHeader,
+            label("encoding", encoding),
+            encoding,
             series,
             seriesOptions(),
             pictures,
@@ -170,6 +174,7 @@ final class UploadOptionsPane extends VBox {
                   ? "number"
                   : tags.isSelected() ? "tags" : boxes.isSelected() ? "boxes" : "");
       putIfPresent(values, "label", label.getText());
+      putIfPresent(values, "encoding", encoding.getText());
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
       if (series.isSelected()) {
         values.put("as", "series");

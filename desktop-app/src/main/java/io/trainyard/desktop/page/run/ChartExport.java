@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 
@@ -84,12 +85,14 @@ final class ChartExport {
       long iteration,
       Instant at,
       Writer out) {
-    String place = "," + attempt + "," + iteration + "," + at + ",";
+
     try {
       for (var figure : values.entrySet()) {
         if (figure.getValue() != null) {
           // A script chooses its own names.
-          out.write(Csv.quoted(Csv.asText(figure.getKey())) + place + figure.getValue() + "\n");
+          Stream<?> cells =
+              Stream.of(Csv.asText(figure.getKey()), attempt, iteration, at, figure.getValue());
+          out.write(Csv.unixLine(cells.map(Object::toString).toList(), ','));
         }
       }
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shared.change;
 
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.codec.TextEncoding;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -9,8 +10,6 @@ import java.util.stream.Stream;
 /** Writes the labels that the user has given to new items as CSV. Pure. */
 final class LabelTable {
   /** Excel garbles umlauts in a file that does not begin with this mark. */
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   private LabelTable() {}
 
   /** The decisions that belong into the table. */
@@ -31,6 +30,6 @@ final class LabelTable {
         .map(Csv::lineWithoutFormulas)
         .collect(
             Collectors.joining(
-                "", BYTE_ORDER_MARK + Csv.line(List.of("file", "item", "label")), ""));
+                "", TextEncoding.BYTE_ORDER_MARK + Csv.line(List.of("file", "item", "label")), ""));
   }
 }

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,11 +138,10 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
     try {
       models.predictTable(runId, table, answers, progress::reportBytes);
       try (BufferedReader reader = Files.newBufferedReader(answers)) {
-        List<String> columns = Csv.read(reader).orElse(List.of());
+        Iterator<List<String>> lines = Csv.rows(reader, ',');
+        List<String> columns = lines.hasNext() ? lines.next() : List.of();
         List<Map<String, String>> rows = new ArrayList<>();
-        for (var row = Csv.read(reader); row.isPresent(); row = Csv.read(reader)) {
-          rows.add(cells(columns, row.get()));
-        }
+        lines.forEachRemaining(row -> rows.add(cells(columns, row)));
         return rows;
       }
     } finally {

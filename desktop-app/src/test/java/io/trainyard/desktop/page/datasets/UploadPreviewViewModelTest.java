@@ -7,7 +7,6 @@ import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
@@ -57,27 +56,7 @@ class UploadPreviewViewModelTest {
                 now.filter(DatasetEntry.Staged.class::isInstance)
                     .ifPresent(entry -> viewModel.show(((DatasetEntry.Staged) entry).upload())));
     datasets.uploadChanged(
-        api.staged,
-        new UploadOptions(
-            null,
-            false,
-            ";",
-            null,
-            null,
-            false,
-            null,
-            0,
-            null,
-            null,
-            Map.of(),
-            List.of(),
-            null,
-            null,
-            null,
-            null,
-            SeriesOptions.NONE,
-            null,
-            Map.of()));
+        api.staged, UploadOptions.of(Map.of("header", "false", "delimiter", ";")));
   }
 
   private ColumnPreview column(String name) {
@@ -95,6 +74,16 @@ class UploadPreviewViewModelTest {
 
   private UploadOptions sentOptions() {
     return datasets.optionsOf(api.staged.id()).orElseThrow();
+  }
+
+  @Test
+  void readsInAnotherEncodingAndKeepsTheOtherOptions() {
+    viewModel.readAs("windows-1250");
+    tasks.doAll();
+
+    assertThat(sentOptions().fields())
+        .containsEntry("encoding", "windows-1250")
+        .containsEntry("delimiter", ";");
   }
 
   @Test

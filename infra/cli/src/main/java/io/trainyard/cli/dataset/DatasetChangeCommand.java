@@ -6,6 +6,7 @@ import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.DatasetsClient;
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionAnswer;
@@ -38,6 +39,9 @@ public final class DatasetChangeCommand extends ClusterCommand {
   @Option(names = "--labels", paramLabel = "CSV")
   private @Nullable Path labels;
 
+  @Option(names = "--encoding", paramLabel = "NAME")
+  private @Nullable String encoding;
+
   @Option(names = "--rename", paramLabel = "OLD=NEW")
   private Map<String, String> renamed = new LinkedHashMap<>();
 
@@ -66,10 +70,10 @@ public final class DatasetChangeCommand extends ClusterCommand {
   private ChangeList changes(DatasetView base) {
     ChangeList changes = new ChangeList(base, renamed);
     if (corrections != null) {
-      changes.correct(EditedTable.read(corrections));
+      changes.correct(EditedTable.read(corrections, TextEncoding.named(encoding)));
     }
     if (labels != null) {
-      changes.addLabelled(EditedTable.read(labels), added);
+      changes.addLabelled(EditedTable.read(labels, TextEncoding.named(encoding)), added);
     }
     try {
       changes.addFiles(added);

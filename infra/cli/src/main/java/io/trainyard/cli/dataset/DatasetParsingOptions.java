@@ -40,6 +40,9 @@ final class DatasetParsingOptions {
   @Option(names = "--delimiter", paramLabel = "CHAR", descriptionKey = "reading.delimiter")
   private @Nullable String delimiter;
 
+  @Option(names = "--encoding", paramLabel = "NAME", descriptionKey = "reading.encoding")
+  private @Nullable String encoding;
+
   @Option(names = "--column", paramLabel = "NAME=USE", descriptionKey = "reading.column")
   private List<String> columns = new ArrayList<>();
 
@@ -135,6 +138,7 @@ final class DatasetParsingOptions {
         fields,
         "delimiter",
         delimiter == null ? null : DELIMITERS.getOrDefault(delimiter, delimiter));
+    put(fields, "encoding", encoding);
     put(fields, "predict", predict);
     put(fields, "mergeClasses", mergeClasses ? "true" : null);
     put(fields, "resize", resize);

@@ -1,18 +1,17 @@
 package io.trainyard.cli.dataset;
 
+import de.siegmar.fastcsv.reader.CsvParseException;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.codec.Csv;
-import java.io.BufferedReader;
+import io.trainyard.contract.codec.TextEncoding;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A CSV file with a column {@code label} or {@code action}, as spreadsheets save it. */
-record EditedTable(List<Row> rows) {
+record EditedTable(List<Row> rows, TextEncoding encoding) {
 
   private static final long MAX_BYTES = 256_000_000;
   private static final int MAX_TITLE_ROWS = 20;
@@ -60,16 +59,21 @@ record EditedTable(List<Row> rows) {
   }
 
   /** Throws a UsageException that names the fault. */
-  static EditedTable read(Path file) {
+  static EditedTable read(Path file, @Nullable TextEncoding named) {
     try {
       if (Files.size(file) > MAX_BYTES) {
         throw new UsageException("\"" + file + "\" has more than 256 MB. Give it in parts.");
       }
-      String text = decode(Files.readAllBytes(file));
+      byte[] bytes = Files.readAllBytes(file);
+      TextEncoding encoding = TextEncoding.of(bytes, named);
+      String decoded = encoding.decode(bytes);
+      String text =
+          Normalizer.normalize(
+              decoded.replace(TextEncoding.BYTE_ORDER_MARK, ""), Normalizer.Form.NFC);
       for (char delimiter : new char[] {',', ';', '\t', '|'}) {
-        Optional<EditedTable> table = parse(file, text, delimiter);
-        if (table.isPresent()) {
-          return table.get();
+        Optional<List<Row>> rows = parse(file, text, delimiter);
+        if (rows.isPresent()) {
+          return new EditedTable(rows.get(), encoding);
         }
       }
     } catch (IOException e) {
@@ -80,39 +84,30 @@ record EditedTable(List<Row> rows) {
             .formatted(file));
   }
 
-  /** The header is ASCII, so its first zero byte reveals UTF-16 without a byte order mark. */
-  private static String decode(byte[] bytes) {
-    Charset charset = StandardCharsets.UTF_8;
-    if (bytes.length > 1 && (bytes[0] == 0 || bytes[0] == (byte) 0xFE)) {
-      charset = StandardCharsets.UTF_16BE;
-    } else if (bytes.length > 1 && (bytes[1] == 0 || bytes[0] == (byte) 0xFF)) {
-      charset = StandardCharsets.UTF_16LE;
-    } else if (!Arrays.equals(bytes, new String(bytes, charset).getBytes(charset))) {
-      charset = Charset.forName("windows-1252");
-    }
-    return Normalizer.normalize(
-        new String(bytes, charset).replace("\uFEFF", ""), Normalizer.Form.NFC);
-  }
-
-  private static Optional<EditedTable> parse(Path file, String text, char delimiter)
-      throws IOException {
-    BufferedReader reader = new BufferedReader(new StringReader(text));
+  private static Optional<List<Row>> parse(Path file, String text, char delimiter) {
+    Iterator<List<String>> lines = Csv.rows(new StringReader(text), delimiter);
     List<String> header = List.of();
     List<Row> rows = new ArrayList<>();
-    for (int number = 1; !header.isEmpty() || number <= MAX_TITLE_ROWS; number++) {
-      List<String> cells = Csv.read(reader, delimiter).orElse(null);
-      if (cells == null) {
-        break;
+    int number = 1;
+    try {
+      for (; (!header.isEmpty() || number <= MAX_TITLE_ROWS) && lines.hasNext(); number++) {
+        List<String> cells = lines.next();
+        List<String> names = cells.stream().map(c -> c.strip().toLowerCase(Locale.ROOT)).toList();
+        if (header.isEmpty()) {
+          boolean found = names.size() > 1 && (names.contains("label") || names.contains("action"));
+          header = found ? names : header;
+        } else if (!names.equals(header) && !names.stream().allMatch(String::isEmpty)) {
+          rows.add(filled(new Row(file, number, delimiter, new HashMap<>()), header, cells));
+        }
       }
-      List<String> names = cells.stream().map(c -> c.strip().toLowerCase(Locale.ROOT)).toList();
-      if (header.isEmpty()) {
-        boolean found = names.size() > 1 && (names.contains("label") || names.contains("action"));
-        header = found ? names : header;
-      } else if (!names.equals(header) && !names.stream().allMatch(String::isEmpty)) {
-        rows.add(filled(new Row(file, number, delimiter, new HashMap<>()), header, cells));
+    } catch (CsvParseException e) {
+      // Before the header, this only shows that the table has another delimiter.
+      if (!header.isEmpty()) {
+        throw new Row(file, number, delimiter, Map.of())
+            .refusal("has text behind a closing quotation mark");
       }
     }
-    return header.isEmpty() ? Optional.empty() : Optional.of(new EditedTable(rows));
+    return header.isEmpty() ? Optional.empty() : Optional.of(rows);
   }
 
   private static Row filled(Row row, List<String> header, List<String> cells) {

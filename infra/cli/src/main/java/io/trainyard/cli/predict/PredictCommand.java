@@ -59,6 +59,9 @@ public final class PredictCommand extends JsonLinesCommand {
   @Option(names = "--dates", paramLabel = "day-first|month-first")
   private @Nullable String dates;
 
+  @Option(names = "--encoding", paramLabel = "NAME")
+  private @Nullable String encoding;
+
   @Option(names = "--totals")
   private boolean totals;
 
@@ -140,6 +143,7 @@ public final class PredictCommand extends JsonLinesCommand {
   private ModelsClient withOptions(ModelsClient plain) {
     ModelsClient models = totals ? plain.totals() : plain;
     models = dates == null ? models : models.dayFirst(dates.equalsIgnoreCase("day-first"));
+    models = encoding == null ? models : models.encoding(encoding);
     models = threshold == null ? models : models.withThreshold(threshold);
     return strict ? models.strict() : models;
   }

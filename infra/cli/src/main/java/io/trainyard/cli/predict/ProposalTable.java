@@ -5,6 +5,7 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.client.Proposals;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PictureUse.Fit;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,15 +74,11 @@ final class ProposalTable {
     TableClassifier.withTemporaryFile(
         csv -> {
           models.predictTable(run, table, csv, TransferProgress.NONE);
-          try (BufferedReader rows = Files.newBufferedReader(csv)) {
-            List<String> names = Csv.read(rows).orElseThrow();
+          try (BufferedReader reader = Files.newBufferedReader(csv)) {
+            Iterator<List<String>> rows = Csv.rows(reader, ',');
+            List<String> names = rows.next();
             for (ItemPrediction answer : answers.predictions()) {
-              add(
-                  new Line(
-                      table,
-                      answer.item(),
-                      answer,
-                      cells(names, Csv.read(rows).orElseThrow(), label)));
+              add(new Line(table, answer.item(), answer, cells(names, rows.next(), label)));
             }
             return 0;
           } catch (IOException e) {
@@ -114,7 +112,7 @@ final class ProposalTable {
     lines.sort(Comparator.comparing(Line::answer, Proposals.MOST_DOUBTFUL_FIRST));
     try (Writer out = Files.newBufferedWriter(target)) {
       // Without the byte order mark, Excel garbles the names of files and classes.
-      out.write('\uFEFF');
+      out.write(TextEncoding.BYTE_ORDER_MARK);
       out.write(
           Csv.lineWithoutFormulas(Stream.concat(COLUMNS.stream(), ownColumns.stream()).toList()));
       for (Line line : lines) {

@@ -50,6 +50,16 @@ class DatasetAddFilesTest extends DatasetAddFixture {
   }
 
   @Test
+  void sendsTheNamedEncoding() throws IOException {
+    Path table = Files.writeString(folder.resolve("people.csv"), "a,b");
+    answers(good());
+
+    assertThat(cluster.run("dataset", "add", "" + table, "--encoding", "windows-1250")).isZero();
+
+    assertThat(bodies.get(0)).contains("name=\"encoding\"\r\n\r\nwindows-1250\r\n");
+  }
+
+  @Test
   void sendsColumnsOfTextInAFieldOfTheirOwn() throws IOException {
     Path table = Files.writeString(folder.resolve("reviews.csv"), "a,b");
     answers(good());

@@ -12,6 +12,8 @@ import java.util.Optional;
  */
 public enum ImportNote {
   DAMAGED_LETTERS,
+  READ_IN_ENCODING,
+  /** Only stored datasets have this. */
   OTHER_ENCODING,
   ONE_SHEET,
   COLUMNS_UNREAD,

@@ -2,6 +2,7 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.error.ErrorCode;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param tagSeparator what stands between the tags of a cell
  * @param gaps for a table: what empty cells and dashes mean in single columns of numbers, by name
  *     or by number from 1
+ * @param encoding of the text files; a byte order mark overrides it
  */
 public record UploadOptions(
     @Nullable String label,
@@ -66,30 +68,9 @@ public record UploadOptions(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SplitKind split,
     SeriesOptions series,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tagSeparator,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Missing> gaps) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Missing> gaps,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String encoding) {
   public static final String NO_GROUP = "none";
-
-  public static final UploadOptions NONE =
-      new UploadOptions(
-          null,
-          null,
-          null,
-          null,
-          null,
-          false,
-          null,
-          0,
-          null,
-          null,
-          Map.of(),
-          List.of(),
-          null,
-          null,
-          null,
-          null,
-          SeriesOptions.NONE,
-          null,
-          Map.of());
 
   /** The characters that may separate a table's columns; a blank stands for any number of them. */
   public static final List<String> DELIMITERS = List.of(",", ";", "\t", "|", " ");
@@ -100,6 +81,7 @@ public record UploadOptions(
           "label",
           "header",
           "delimiter",
+          "encoding",
           "resize",
           "grey",
           "testShare",
@@ -132,6 +114,8 @@ public record UploadOptions(
   private static final int MAX_SIDE = 1024;
   private static final double MAX_TEST_SHARE = 0.5;
 
+  public static final UploadOptions NONE = of(Map.of());
+
   public UploadOptions {
     columnUses = Map.copyOf(columnUses);
     textColumns = List.copyOf(textColumns);
@@ -140,6 +124,7 @@ public record UploadOptions(
       throw refused(
           "delimiter", delimiter, "a comma, a semicolon, a tab, a vertical bar or a blank");
     }
+    TextEncoding.named(encoding);
     if (tagSeparator != null && tagSeparator.isEmpty()) {
       throw refused("tagSeparator", tagSeparator, "at least one character");
     }
@@ -161,6 +146,7 @@ public record UploadOptions(
     put(fields, "label", label);
     put(fields, "header", header);
     put(fields, "delimiter", delimiter);
+    put(fields, "encoding", encoding);
     put(fields, "resize", rows == null ? null : rows + "x" + columns);
     put(fields, "grey", grey ? true : null);
     put(fields, "testShare", testShare);
@@ -208,7 +194,8 @@ public record UploadOptions(
         choice("split", fields, SplitKind.values()),
         SeriesOptions.of(fields),
         fields.get("tagSeparator"),
-        ColumnFields.gaps(fields.get(ColumnFields.GAPS)));
+        ColumnFields.gaps(fields.get(ColumnFields.GAPS)),
+        fields.get("encoding"));
   }
 
   /** Throws INVALID_REQUEST if there is no option with this name. */

@@ -2,10 +2,9 @@ package io.trainyard.contract.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class CsvTest {
   }
 
   @Test
-  void anyLinesAreReadAsTheyWereWritten() throws IOException {
+  void anyLinesAreReadAsTheyWereWritten() {
     Random random = new Random(5);
     List<List<String>> lines = new ArrayList<>();
     StringBuilder file = new StringBuilder();
@@ -31,12 +30,16 @@ class CsvTest {
       file.append(Csv.line(cells));
     }
 
-    BufferedReader reader = new BufferedReader(new StringReader(file.toString()));
+    assertThat(Csv.rows(new StringReader(file.toString()), ','))
+        .toIterable()
+        .containsExactlyElementsOf(lines);
+  }
 
-    for (List<String> line : lines) {
-      assertThat(Csv.read(reader)).hasValue(line);
-    }
-    assertThat(Csv.read(reader)).isEmpty();
+  @Test
+  void readsTheAnswersForTheWidestTable() {
+    List<String> cells = Collections.nCopies(50_010, "1");
+
+    assertThat(Csv.rows(new StringReader(Csv.line(cells)), ',').next()).isEqualTo(cells);
   }
 
   @Test

@@ -1,8 +1,9 @@
 package io.trainyard.data.annotation;
 
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.data.table.file.TextFile;
+import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -56,6 +57,10 @@ final class AnnotationFiles {
     index = new PictureIndex(pictures.keySet());
   }
 
+  DatasetFile archive() {
+    return zip.file();
+  }
+
   /** Returns the files whose whole name matches, in any letter case. */
   List<ArchivePath> named(String expression) {
     Pattern name = Pattern.compile(expression, Pattern.CASE_INSENSITIVE);
@@ -79,11 +84,12 @@ final class AnnotationFiles {
   String text(ArchivePath path) throws IOException {
     try (InputStream in = open(path)) {
       byte[] bytes = in.readAllBytes();
-      TextFile found = TextFile.of(path.file(), bytes);
-      Matcher declared = CODE_PAGE.matcher(found.text());
-      return found.doubt() != null && declared.lookingAt() && Charset.isSupported(declared.group(1))
+      TextEncoding found = TextEncoding.of(bytes, archive().encoding());
+      String text = found.decode(bytes);
+      Matcher declared = CODE_PAGE.matcher(text);
+      return found.isCodePage() && declared.lookingAt() && Charset.isSupported(declared.group(1))
           ? new String(bytes, Charset.forName(declared.group(1)))
-          : found.text().replace("\uFEFF", "");
+          : text.replace(TextEncoding.BYTE_ORDER_MARK, "");
     }
   }
 

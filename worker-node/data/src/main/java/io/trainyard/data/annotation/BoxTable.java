@@ -90,7 +90,7 @@ final class BoxTable {
     Path copy = Files.createTempFile(all.files.folder, "boxes-", ".staged");
     try (InputStream in = all.files.open(file)) {
       Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-      try (TableRows rows = open(DatasetFile.of(copy, file.file()), all)) {
+      try (TableRows rows = open(all.files.archive().unpacked(copy, file.file()), all)) {
         new BoxTable(all, file, rows).read();
       }
     } finally {

@@ -3,10 +3,10 @@ package io.trainyard.data.archive;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.charset.CodePages;
 import io.trainyard.data.picture.file.ForeignFormat;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -29,10 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An untrusted zip archive, opened only if its directory fits into memory. Not thread-safe. */
 public final class UntrustedZipFile implements Closeable {
-  /** The code page of Windows in western Europe. It can decode any bytes. */
-  private static final Charset FALLBACK_CHARSET = Charset.forName("IBM850");
-
-  private static final int MAX_EXAMINED_NAMES = 2_000;
+  /** Windows Explorer writes names in this code page wherever texts are in Windows-1252. */
+  private static final Charset WESTERN_NAMES = Charset.forName("IBM850");
 
   static final int MAX_ENTRIES = 500_000;
   private static final long MAX_DIRECTORY_BYTES = 32L << 20;
@@ -74,20 +72,22 @@ public final class UntrustedZipFile implements Closeable {
 
   private static UntrustedZipFile openWithCodePage(DatasetFile file) throws IOException {
     Charset names;
-    try (ZipFile undecoded = openZip(file, ISO_8859_1)) {
+    try (ZipFile undecoded = openUndecoded(file)) {
       names = charsetOfNames(undecoded);
     }
     try {
       return new UntrustedZipFile(file, new ZipFile(file.path().toFile(), names), names);
     } catch (ZipException | IllegalArgumentException e) {
-      names = FALLBACK_CHARSET;
-      return new UntrustedZipFile(file, openZip(file, names), names);
+      throw DatasetErrors.invalidFile(
+          "The names in %s are in an unknown encoding. Add the unpacked folder."
+              .formatted(file.name()),
+          e);
     }
   }
 
-  private static ZipFile openZip(DatasetFile file, Charset names) throws IOException {
+  private static ZipFile openUndecoded(DatasetFile file) throws IOException {
     try {
-      return new ZipFile(file.path().toFile(), names);
+      return new ZipFile(file.path().toFile(), ISO_8859_1);
     } catch (ZipException | IllegalArgumentException e) {
       throw String.valueOf(e.getMessage()).contains("encrypted")
           ? DatasetErrors.invalidFile(
@@ -172,9 +172,9 @@ public final class UntrustedZipFile implements Closeable {
             .flatMap(entry -> Stream.of(entry.getName().split("/")))
             .filter(UntrustedZipFile::hasUndecodedBytes)
             .distinct()
-            .limit(MAX_EXAMINED_NAMES)
             .collect(Collectors.joining("\n"));
-    return Charset.forName(CodePages.ofFileNames(names.getBytes(ISO_8859_1)));
+    TextEncoding found = TextEncoding.of(names.getBytes(ISO_8859_1), null);
+    return found.equals(TextEncoding.WINDOWS_1252) ? WESTERN_NAMES : found.charset();
   }
 
   private static boolean hasUndecodedBytes(String name) {

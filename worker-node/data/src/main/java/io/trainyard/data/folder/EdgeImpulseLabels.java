@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.CharConversionException;
@@ -16,6 +17,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /** Turns info.labels, the JSON index of an export of Edge Impulse, into a table. */
@@ -40,7 +42,7 @@ final class EdgeImpulseLabels {
   static void convert(InputStream index, Path table) throws IOException {
     try (JsonParser json = JSON.createParser(index);
         Writer out = new OutputStreamWriter(Files.newOutputStream(table), StandardCharsets.UTF_8)) {
-      out.write("filename,label\n");
+      out.write(TextEncoding.BYTE_ORDER_MARK + "filename,label\n");
       while (json.nextToken() != null) {
         if (json.isExpectedStartObjectToken()
             && json.getParsingContext().getNestingDepth() == FILE_DEPTH) {
@@ -69,6 +71,6 @@ final class EdgeImpulseLabels {
         boxes |= field.equals("boundingBoxes");
       }
     }
-    return Csv.quoted(path) + "," + Csv.quoted(boxes ? BOXES : label) + "\n";
+    return Csv.line(List.of(path, boxes ? BOXES : label));
   }
 }

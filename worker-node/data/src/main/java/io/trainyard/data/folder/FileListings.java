@@ -10,7 +10,6 @@ import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.predict.TableRows;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -173,7 +172,8 @@ final class FileListings implements Closeable {
   }
 
   private void read(ArchivePath path, Path copy) throws IOException {
-    TableRows rows = TableRows.openWith(DatasetFile.of(copy, path.file()), folder, choice.column());
+    TableRows rows =
+        TableRows.openWith(zip.file().unpacked(copy, path.file()), folder, choice.column());
     FileListing table =
         CloseOnFailure.get(
             rows, () -> new FileListing(path, rows, kind, files, choice.tagSeparator()));

@@ -1,5 +1,6 @@
 package io.trainyard.data.kind;
 
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.HoldOut;
@@ -21,6 +22,13 @@ public record Upload(
     UploadOptions options,
     Path folder,
     StagingLimits limits) {
+
+  public Upload {
+    TextEncoding named = TextEncoding.named(options.encoding());
+    file = file.withEncoding(named);
+    test = test.map(given -> given.withEncoding(named));
+  }
+
   /** What the sender took the file for. */
   public enum SentAs {
     TABLE,

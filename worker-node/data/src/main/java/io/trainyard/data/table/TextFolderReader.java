@@ -104,7 +104,7 @@ public record TextFolderReader(boolean besideSounds) implements DataReader {
       throws IOException {
     ImportNote fault;
     try (InputStream in = archive.zip().open(entry)) {
-      Optional<TextFile> file = TextFile.read(path.toString(), in);
+      Optional<TextFile> file = TextFile.read(path.toString(), in, archive.zip().file().encoding());
       if (file.isPresent() && !TextCells.of(file.get().text()).isEmpty()) {
         return file;
       }

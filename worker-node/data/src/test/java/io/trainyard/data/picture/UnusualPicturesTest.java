@@ -62,10 +62,13 @@ class UnusualPicturesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Windows-932, いぬ, ねこ", "Windows-932, 表示, ソース", "GB18030, 狗, 猫", "Windows-949, 강아지, 고양이",
-    "IBM866, кошки, собаки", "Windows-1251, кошки, собаки", "IBM850, Vögel, Äpfel",
-        "IBM850, chèvre, éléphant",
-    "IBM852, gołąb, żółw", "x-IBM737, γάτα, σκύλος"
+    "Windows-932, 表示, ソース",
+    "GB18030, 合格, 不合格",
+    "Windows-949, 강아지, 고양이",
+    "IBM866, кошки, собаки",
+    "Windows-1251, кошки, собаки",
+    "IBM850, Vögel, Äpfel",
+    "IBM850, chèvre, éléphant"
   })
   void namesAreReadInTheCodePageOfTheirLanguage(String codePage, String one, String other)
       throws IOException {

@@ -85,7 +85,8 @@ public final class RandomTable {
       Charset.forName("windows-1252")
     };
     int charset = random.nextInt(charsets.length);
-    String mark = charset < 3 && random.nextBoolean() ? "\uFEFF" : "";
+    boolean wide = charset == 1 || charset == 2;
+    String mark = charset < 3 && (random.nextBoolean() || wide) ? "\uFEFF" : "";
     byte[] bytes = (mark + text).getBytes(charsets[charset]);
     return random.nextInt(4) == 0 ? compress(bytes) : bytes;
   }

@@ -137,6 +137,17 @@ class TextFolderReaderTest {
   }
 
   @Test
+  void theNamedEncodingAppliesToTheFilesInTheArchive() throws IOException {
+    add("bad", 4);
+    add("good", 4);
+    files.put("good/pl.txt", "Żółty gołąb".getBytes(Charset.forName("windows-1250")));
+
+    try (ParsedDataset read = read(Map.of("encoding", "windows-1250"))) {
+      assertThat(TableFixture.texts(read.training())).endsWith("Żółty gołąb");
+    }
+  }
+
+  @Test
   void emptyAndBinaryFilesAreFaultsAndLongOnesAreCut() throws IOException {
     add("bad", 4);
     add("good", 4);

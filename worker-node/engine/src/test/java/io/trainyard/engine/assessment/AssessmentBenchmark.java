@@ -1,7 +1,6 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -93,26 +92,7 @@ final class AssessmentBenchmark {
     return TableFiles.read(
         DatasetFile.of(file, file.toString()),
         Optional.empty(),
-        new UploadOptions(
-            label,
-            null,
-            null,
-            null,
-            null,
-            false,
-            null,
-            0,
-            null,
-            null,
-            Map.of(),
-            List.of(),
-            null,
-            null,
-            null,
-            null,
-            SeriesOptions.NONE,
-            null,
-            Map.of()),
+        UploadOptions.of(Map.of("label", label)),
         Files.createTempDirectory("assessment"),
         new StagingLimits(Long.MAX_VALUE, () -> {}));
   }

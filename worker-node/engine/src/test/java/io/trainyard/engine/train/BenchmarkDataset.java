@@ -1,6 +1,5 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
@@ -46,27 +45,7 @@ record BenchmarkDataset(
   private static ParsedDataset parse(String source, Path staging) throws IOException {
     int label = source.lastIndexOf('=');
     if (label >= 0) {
-      UploadOptions options =
-          new UploadOptions(
-              source.substring(label + 1),
-              null,
-              null,
-              null,
-              null,
-              false,
-              null,
-              0,
-              null,
-              null,
-              Map.of(),
-              List.of(),
-              null,
-              null,
-              null,
-              null,
-              SeriesOptions.NONE,
-              null,
-              Map.of());
+      UploadOptions options = UploadOptions.of(Map.of("label", source.substring(label + 1)));
       DatasetFile table = file(Path.of(source.substring(0, label)));
       return TableFiles.read(table, Optional.empty(), options, staging, LIMITS);
     }

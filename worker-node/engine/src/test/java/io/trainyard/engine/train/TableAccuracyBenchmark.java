@@ -1,7 +1,6 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -40,27 +39,7 @@ final class TableAccuracyBenchmark {
   }
 
   private static void measure(Path file, String label) throws IOException {
-    UploadOptions options =
-        new UploadOptions(
-            label,
-            null,
-            null,
-            null,
-            null,
-            false,
-            null,
-            0,
-            null,
-            null,
-            Map.of(),
-            List.of(),
-            null,
-            null,
-            null,
-            null,
-            SeriesOptions.NONE,
-            null,
-            Map.of());
+    UploadOptions options = UploadOptions.of(Map.of("label", label));
     String name = String.valueOf(file.getFileName());
     try (ParsedDataset table =
         TableFiles.read(

@@ -5,6 +5,7 @@ import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.TrainyardException;
@@ -128,7 +129,8 @@ public record RouteRequest(
     return new Predictor.RowOptions(
         booleanParameter("strict"),
         queryParameter("dayFirst").isPresent() ? given : DateOrder.AS_TRAINED,
-        queryParameter("threshold").map(RouteRequest::parseThreshold).orElse(null));
+        queryParameter("threshold").map(RouteRequest::parseThreshold).orElse(null),
+        TextEncoding.named(queryParameter("encoding").orElse(null)));
   }
 
   private static double parseThreshold(String text) {

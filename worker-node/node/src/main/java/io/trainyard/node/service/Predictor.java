@@ -1,5 +1,6 @@
 package io.trainyard.node.service;
 
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.Explanation;
@@ -35,7 +36,11 @@ public interface Predictor {
    *
    * @param threshold the lowest probability of a detector's boxes; null for the model's own
    */
-  record RowOptions(boolean strict, DateOrder dates, @Nullable Double threshold) {}
+  record RowOptions(
+      boolean strict,
+      DateOrder dates,
+      @Nullable Double threshold,
+      @Nullable TextEncoding encoding) {}
 
   Predictor reading(RowOptions options);
 

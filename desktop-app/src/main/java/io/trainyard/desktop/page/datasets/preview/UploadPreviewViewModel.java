@@ -177,6 +177,11 @@ public final class UploadPreviewViewModel {
     change("", preview -> ForecastChoice.reading(options, preview, field, value));
   }
 
+  /** Reads the text files in another encoding. */
+  public void readAs(String encoding) {
+    change("", preview -> WarningRemedy.with(options, "encoding", encoding));
+  }
+
   public void apply(WarningRemedy remedy) {
     change("", preview -> remedy.change().apply(options));
   }

@@ -46,7 +46,8 @@ final class UploadWarnings extends VBox {
   /** Whether a warning needs a decision. The others only say how the files were read. */
   private static boolean isImportant(String sentence, UploadPreview preview) {
     return preview.dataWarnings().stream().anyMatch(warning -> warning.sentence().equals(sentence))
-        || WarningRemedy.of(sentence, preview).isPresent();
+        || WarningRemedy.of(sentence, preview).isPresent()
+        || EncodingChoice.helpsWith(sentence);
   }
 
   void show(UploadPreview preview) {
@@ -131,6 +132,9 @@ final class UploadWarnings extends VBox {
     line.getStyleClass().add("note-box");
     Optional<WarningRemedy> remedy = WarningRemedy.of(sentence, preview);
     remedy.ifPresent(offered -> line.getChildren().add(button(offered, preview)));
+    if (EncodingChoice.helpsWith(sentence)) {
+      line.getChildren().add(new EncodingChoice(viewModel, texts));
+    }
     (ImportNote.onlyInforms(sentence) ? StatusTone.NEUTRAL : StatusTone.WARNING).applyTo(line);
     return line;
   }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -32,19 +33,22 @@ public record AnsweredTable(
   /** Reads the file, and keeps only so many rows in memory. Blocks. */
   public static AnsweredTable read(Path csv, List<String> notes, int shown) throws IOException {
     try (BufferedReader reader = Files.newBufferedReader(csv)) {
-      List<String> columns =
-          ClassColumns.before(
-              plain(Csv.read(reader).orElseThrow(() -> new EOFException(csv.toString()))));
+      Iterator<List<String>> rows = Csv.rows(reader, ',');
+      if (!rows.hasNext()) {
+        throw new EOFException(csv.toString());
+      }
+      List<String> columns = ClassColumns.before(plain(rows.next()));
       int mark = columns.size() - REMARK_COLUMNS;
       List<List<String>> first = new ArrayList<>();
       long total = 0;
       long unfamiliar = 0;
       long unanswered = 0;
-      for (var row = Csv.read(reader); row.isPresent(); row = Csv.read(reader)) {
-        unfamiliar += row.get().get(mark).equals(Remarks.cell(true)) ? 1 : 0;
-        unanswered += row.get().get(mark - 1).isEmpty() ? 1 : 0;
+      while (rows.hasNext()) {
+        List<String> row = rows.next();
+        unfamiliar += row.get(mark).equals(Remarks.cell(true)) ? 1 : 0;
+        unanswered += row.get(mark - 1).isEmpty() ? 1 : 0;
         if (total++ < shown) {
-          first.add(plain(row.get().subList(0, columns.size())));
+          first.add(plain(row.subList(0, columns.size())));
         }
       }
       return new AnsweredTable(csv, columns, first, total, unfamiliar, unanswered, notes);

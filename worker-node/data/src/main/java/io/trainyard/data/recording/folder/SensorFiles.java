@@ -110,7 +110,7 @@ final class SensorFiles implements Closeable {
   DatasetFile unpack(ArchivePath path, String outer, Unpacker unpacker, Path copy)
       throws IOException {
     unpacker.unpack(zip, Objects.requireNonNull(files.get(path)), copy);
-    return DatasetFile.of(copy, outer + Words.safe(path.whole()));
+    return zip.file().unpacked(copy, outer + Words.safe(path.whole()));
   }
 
   /** Acts on a zip file in this one, or returns why it cannot be opened. */

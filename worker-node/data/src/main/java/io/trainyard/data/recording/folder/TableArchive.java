@@ -198,7 +198,7 @@ public final class TableArchive implements Closeable {
     try {
       for (Entry table : tables) {
         unpacker.unpack(zip, table.entry(), copy);
-        visitor.accept(DatasetFile.of(copy, Words.safe(table.path().whole())), placeOf(table));
+        visitor.accept(zip.file().unpacked(copy, Words.safe(table.path().whole())), placeOf(table));
       }
     } finally {
       PatientFiles.delete(copy);

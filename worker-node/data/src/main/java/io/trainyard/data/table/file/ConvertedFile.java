@@ -1,5 +1,6 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
@@ -11,6 +12,7 @@ import io.trainyard.data.table.format.ParquetPictures;
 import io.trainyard.data.table.format.ParquetTable;
 import io.trainyard.data.table.format.ParquetTable.Part;
 import io.trainyard.data.table.format.TableLimits;
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -23,7 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.apache.commons.io.IOUtils;
@@ -38,7 +39,12 @@ import org.jspecify.annotations.Nullable;
  * @param unreadColumns the columns that the text lacks, because cells cannot hold their values
  */
 record ConvertedFile(
-    Path path, Origin origin, boolean temporary, List<String> warnings, List<String> unreadColumns)
+    Path path,
+    TextEncoding encoding,
+    Origin origin,
+    boolean temporary,
+    List<String> warnings,
+    List<String> unreadColumns)
     implements Closeable {
   /** What the file was. All but text have commas between their cells after the conversion. */
   enum Origin {
@@ -54,8 +60,6 @@ record ConvertedFile(
 
   /** Weka's own tables begin with up to 9 KB of comments. */
   private static final int HEAD_BYTES = 1 << 16;
-
-  private static final String BYTE_ORDER_MARK = "^(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF)";
 
   /** A line of dashes with blanks between them, below the names of columns with a fixed width. */
   private static final Pattern RULE = Pattern.compile("(?m)^ *-+( +-+)+ *\\r?$");
@@ -80,27 +84,36 @@ record ConvertedFile(
     if (isParquet(file)) {
       return ofParquet(file, List.of(onlyPart(file)), folder, null);
     }
-    String raw =
-        new String(start, StandardCharsets.ISO_8859_1)
-            .replace("\0", "")
-            .replaceFirst(BYTE_ORDER_MARK, "");
-    if (ArffFile.startsLike(raw)) {
+    String head = TextEncoding.text(start, file.encoding());
+    if (ArffFile.startsLike(head)) {
       return convertArff(file, folder);
     }
-    if (JsonLinesFile.startsLike(file.name(), raw)) {
+    if (JsonLinesFile.startsLike(file.name(), head)) {
       return convert(Origin.JSON_LINES, folder, text -> JsonLinesFile.convert(file, text));
     }
-    if (RULE.matcher(raw).find()) {
-      TextEncoding encoding = TextEncoding.detect(file.name(), file.path());
-      String head = encoding.decode(start);
-      String lines =
-          start.length < HEAD_BYTES ? head : head.substring(0, head.lastIndexOf('\n') + 1);
-      if (FixedWidthFile.startsLike(lines)) {
-        return convert(
-            Origin.SHEET, folder, text -> convertFixedWidth(file, encoding, lines, text));
-      }
+    String lines = start.length < HEAD_BYTES ? head : head.substring(0, head.lastIndexOf('\n') + 1);
+    if (RULE.matcher(lines).find() && FixedWidthFile.startsLike(lines)) {
+      return convert(Origin.SHEET, folder, text -> convertFixedWidth(file, lines, text));
     }
-    return new ConvertedFile(file.path(), Origin.TEXT, temporary, List.of(), List.of());
+    OtherFormat.refuse(file.name(), start, head);
+    TextEncoding encoding = encodingOf(file);
+    return new ConvertedFile(
+        file.path(), encoding, Origin.TEXT, temporary, notes(file, encoding), List.of());
+  }
+
+  /** Looks at the whole file, because its first letter outside ASCII may come late. */
+  private static TextEncoding encodingOf(DatasetFile file) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file.path()), HEAD_BYTES)) {
+      return TextEncoding.of(in, file.encoding());
+    }
+  }
+
+  private static List<String> notes(DatasetFile file, TextEncoding encoding) {
+    return TextFile.note(file.name(), encoding).stream().toList();
+  }
+
+  private static BufferedReader lines(DatasetFile file, TextEncoding encoding) throws IOException {
+    return new BufferedReader(encoding.reader(Files.newInputStream(file.path())));
   }
 
   /** The conversion writes the text file, and returns what people should know about it. */
@@ -109,27 +122,28 @@ record ConvertedFile(
     Path text = Files.createTempFile(folder, "table-", ".txt");
     List<String> warnings =
         CloseOnFailure.get(() -> PatientFiles.delete(text), () -> conversion.apply(text));
-    return new ConvertedFile(text, origin, true, warnings, List.of());
+    return new ConvertedFile(text, TextEncoding.UTF_8, origin, true, warnings, List.of());
   }
 
-  private static List<String> convertFixedWidth(
-      DatasetFile file, TextEncoding encoding, String head, Path text) throws IOException {
-    try (BufferedReader in = new BufferedReader(encoding.open(file.path()))) {
+  private static List<String> convertFixedWidth(DatasetFile file, String head, Path text)
+      throws IOException {
+    TextEncoding encoding = encodingOf(file);
+    try (BufferedReader in = lines(file, encoding)) {
       FixedWidthFile.convert(file.name(), head, in, text);
-      return Stream.ofNullable(encoding.doubt()).toList();
+      return notes(file, encoding);
     }
   }
 
   private static ConvertedFile convertArff(DatasetFile file, Path folder) throws IOException {
-    TextEncoding encoding = TextEncoding.detect(file.name(), file.path());
-    try (BufferedReader in = new BufferedReader(encoding.open(file.path()))) {
+    TextEncoding encoding = encodingOf(file);
+    try (BufferedReader in = lines(file, encoding)) {
       ArffFile arff = ArffFile.open(file.name(), in);
       return convert(
           arff.endsWithClasses() ? Origin.ARFF_OF_CLASSES : Origin.ARFF,
           folder,
           text -> {
             arff.writeTo(text);
-            return Stream.ofNullable(encoding.doubt()).toList();
+            return notes(file, encoding);
           });
     }
   }
@@ -149,7 +163,8 @@ record ConvertedFile(
       throws IOException {
     ParquetTable table = ParquetTable.of(file, parts, folder, pictures);
     ConvertedFile text = convert(Origin.PARQUET, folder, table::writeTo);
-    return new ConvertedFile(text.path, text.origin, true, text.warnings, table.unreadColumns());
+    return new ConvertedFile(
+        text.path, text.encoding, text.origin, true, text.warnings, table.unreadColumns());
   }
 
   private static ConvertedFile unpackGzip(DatasetFile file, Path folder) throws IOException {
@@ -174,8 +189,7 @@ record ConvertedFile(
     }
     boolean kept = false;
     try {
-      ConvertedFile table =
-          ofText(new DatasetFile(text, name, file.labelLists()), folder, /* temporary= */ true);
+      ConvertedFile table = ofText(file.unpacked(text, name), folder, /* temporary= */ true);
       kept = table.path().equals(text);
       return table;
     } finally {

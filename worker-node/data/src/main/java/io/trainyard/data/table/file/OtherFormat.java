@@ -2,16 +2,14 @@ package io.trainyard.data.table.file;
 
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.data.staging.DatasetFile;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Formats that people take for tables, recognised by how the file starts. */
 enum OtherFormat {
@@ -42,6 +40,8 @@ enum OtherFormat {
   JSON("a JSON file", "{\"", "{ ", "{\n", "{\r", "[{", "[[", "[\n", "[\r", "[ {");
 
   private static final int HEAD = 512;
+  private static final Set<OtherFormat> BINARY = EnumSet.range(PDF, ZSTD);
+  private static final Set<OtherFormat> TEXTS = EnumSet.range(WEB_PAGE, JSON);
   private static final Set<OtherFormat> PACKED = EnumSet.of(SEVEN_ZIP, RAR, BZIP2, XZ, ZSTD);
 
   private final String words;
@@ -53,10 +53,14 @@ enum OtherFormat {
         Pattern.compile(Stream.of(starts).map(Pattern::quote).collect(Collectors.joining("|")));
   }
 
-  /** Throws INVALID_DATASET with what the file is, if its first bytes show that it is no table. */
-  static void refuse(DatasetFile file) throws IOException {
-    String name = file.name();
-    OtherFormat found = find(file.start(HEAD));
+  /**
+   * Throws INVALID_DATASET with what the file is, if its start shows that it is no table.
+   *
+   * @param decoded the same bytes as text
+   */
+  static void refuse(String name, byte[] start, String decoded) {
+    String text = decoded.stripLeading().toLowerCase(Locale.ROOT);
+    OtherFormat found = findBinary(start).or(() -> find(TEXTS, text)).orElse(null);
     if (found != null) {
       throw PACKED.contains(found)
           ? DatasetErrors.invalidFile(
@@ -65,31 +69,26 @@ enum OtherFormat {
               .withReason(ReasonCode.FILE_PACKED, name)
           : refusal(name, found.words);
     }
+    if (TextFile.isBinary(decoded)) {
+      throw refusal(name, "a binary file (or UTF-16 that needs the encoding UTF-16LE or UTF-16BE)");
+    }
   }
 
   /** Returns whether a file starts like a format that is not made of text. */
   static boolean isBinary(byte[] head) {
-    OtherFormat found = find(head);
-    return found != null && found.compareTo(WEB_PAGE) < 0;
+    return findBinary(head).isPresent();
   }
 
   static RuntimeException refusal(String name, String words) {
     return DatasetErrors.invalidFile(ReasonCode.NO_TABLE, name, words);
   }
 
-  private static @Nullable OtherFormat find(byte[] head) {
+  private static Optional<OtherFormat> findBinary(byte[] head) {
     String raw = new String(head, 0, Math.min(HEAD, head.length), StandardCharsets.ISO_8859_1);
-    String text =
-        raw.replaceFirst("^(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF)", "")
-            .replace("\0", "")
-            .stripLeading()
-            .toLowerCase(Locale.ROOT);
-    for (OtherFormat format : values()) {
-      boolean isText = format.compareTo(WEB_PAGE) >= 0;
-      if (format.start.matcher(isText ? text : raw).lookingAt()) {
-        return format;
-      }
-    }
-    return null;
+    return find(BINARY, raw);
+  }
+
+  private static Optional<OtherFormat> find(Set<OtherFormat> formats, String head) {
+    return formats.stream().filter(format -> format.start.matcher(head).lookingAt()).findFirst();
   }
 }

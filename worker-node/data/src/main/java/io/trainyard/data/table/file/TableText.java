@@ -1,14 +1,16 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.file.ConvertedFile.Origin;
 import io.trainyard.data.table.format.ParquetPictures;
 import io.trainyard.data.table.format.ParquetTable;
 import java.io.Closeable;
+import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -18,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 import org.apache.commons.io.function.IOFunction;
@@ -32,16 +33,19 @@ public final class TableText implements Closeable {
   private static final int HEAD_LINES = 300;
   private static final int HEAD_CHARACTERS = 4 << 20;
 
+  /** Java puts this in place of bytes that do not fit the encoding. */
+  private static final char UNDECODABLE = '\uFFFD';
+
   private final String name;
   private final ConvertedFile file;
-  private final TextEncoding encoding;
+
   private @Nullable String head;
   private boolean headComplete;
+  private boolean damaged;
 
-  private TableText(String name, ConvertedFile file, TextEncoding encoding) {
+  private TableText(String name, ConvertedFile file) {
     this.name = name;
     this.file = file;
-    this.encoding = encoding;
   }
 
   /**
@@ -52,8 +56,7 @@ public final class TableText implements Closeable {
    *     is, if it is no table
    */
   public static TableText open(DatasetFile file, Path folder) throws IOException {
-    ConvertedFile converted = ConvertedFile.of(file, folder);
-    return CloseOnFailure.get(converted, () -> of(file, converted));
+    return new TableText(file.name(), ConvertedFile.of(file, folder));
   }
 
   /** The column with pictures, if the file is Parquet, or an archive of it, and has one. */
@@ -72,15 +75,7 @@ public final class TableText implements Closeable {
         ConvertedFile.isParquet(file)
             ? ConvertedFile.ofParquet(file, List.of(ConvertedFile.onlyPart(file)), folder, pictures)
             : ParquetParts.convert(file, folder, pictures);
-    return CloseOnFailure.get(converted, () -> of(file, converted));
-  }
-
-  private static TableText of(DatasetFile file, ConvertedFile converted) throws IOException {
-    if (converted.origin() == Origin.TEXT) {
-      OtherFormat.refuse(DatasetFile.of(converted.path(), file.name()));
-    }
-    return new TableText(
-        file.name(), converted, TextEncoding.detect(file.name(), converted.path()));
+    return new TableText(file.name(), converted);
   }
 
   @FunctionalInterface
@@ -97,19 +92,15 @@ public final class TableText implements Closeable {
           try (Writer out = Files.newBufferedWriter(path)) {
             rows.accept(
                 cells -> {
-                  String line =
-                      cells.stream()
-                          .map(cell -> cell.replace("\"", "\"\""))
-                          .collect(Collectors.joining('"' + delimiter + '"', "\"", "\"\n"));
+                  String line = Csv.unixLine(cells, delimiter.charAt(0));
                   written[0] += line.length();
                   ConvertedFile.checkSize(name, written[0]);
                   out.append(line);
                 });
           }
-          return Stream.concat(warnings().stream(), more.stream()).toList();
+          return Stream.concat(file.warnings().stream(), more.stream()).toList();
         };
-    ConvertedFile text = ConvertedFile.convert(Origin.TEXT, folder, conversion);
-    return new TableText(name, text, TextEncoding.detect(name, text.path()));
+    return new TableText(name, ConvertedFile.convert(Origin.TEXT, folder, conversion));
   }
 
   public String name() {
@@ -119,8 +110,8 @@ public final class TableText implements Closeable {
   /** What people should know about the way the file was read, one sentence each. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(file.warnings());
-    if (encoding.doubt() != null) {
-      warnings.add(encoding.doubt());
+    if (damaged) {
+      warnings.add(ImportNote.DAMAGED_LETTERS.sentence(name));
     }
     return warnings;
   }
@@ -159,7 +150,16 @@ public final class TableText implements Closeable {
   }
 
   public Reader reader() throws IOException {
-    return encoding.open(file.path());
+    return new FilterReader(file.encoding().reader(Files.newInputStream(file.path()))) {
+      @Override
+      public int read(char[] buffer, int from, int length) throws IOException {
+        int read = super.read(buffer, from, length);
+        for (int i = from; i < from + read; i++) {
+          damaged |= buffer[i] == UNDECODABLE;
+        }
+        return read;
+      }
+    };
   }
 
   /** The first lines; the last of them may be cut off. */

@@ -1,11 +1,11 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.contract.codec.TextEncoding;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.data.detection.Shares;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,26 +26,26 @@ public record TextFile(String text, @Nullable String doubt) {
    * Reads the start of a file; empty if it is a picture or another binary file.
    *
    * @param name name of the file for messages
+   * @param named the encoding that the user has named, if any
    */
-  public static Optional<TextFile> read(String name, InputStream in) throws IOException {
+  public static Optional<TextFile> read(String name, InputStream in, @Nullable TextEncoding named)
+      throws IOException {
     byte[] start = in.readNBytes(READ_BYTES);
-    if (OtherFormat.isBinary(start)) {
-      return Optional.empty();
-    }
-    return TextEncoding.find(name, () -> new ByteArrayInputStream(start))
-        .map(encoding -> new TextFile(encoding.decode(start), encoding.doubt()))
-        .filter(TextFile::hasFewControlCharacters);
+    TextEncoding encoding = TextEncoding.of(start, named);
+    String text = encoding.decode(start);
+    return OtherFormat.isBinary(start) || isBinary(text)
+        ? Optional.empty()
+        : Optional.of(new TextFile(text, note(name, encoding).orElse(null)));
   }
 
-  /** Decodes a whole file. A binary one is taken for UTF-8. */
-  public static TextFile of(String name, byte[] bytes) throws IOException {
-    TextEncoding encoding =
-        TextEncoding.find(name, () -> new ByteArrayInputStream(bytes))
-            .orElse(new TextEncoding(StandardCharsets.UTF_8, 0, null));
-    return new TextFile(encoding.decode(bytes), encoding.doubt());
+  static boolean isBinary(String decoded) {
+    return Shares.exceeds(BINARY.matcher(decoded).results().count(), decoded.length(), 2);
   }
 
-  private boolean hasFewControlCharacters() {
-    return !Shares.exceeds(BINARY.matcher(text).results().count(), text.length(), 2);
+  /** Tells the user in which code page a file was read. */
+  static Optional<String> note(String name, TextEncoding encoding) {
+    return encoding.isCodePage()
+        ? Optional.of(ImportNote.READ_IN_ENCODING.sentence(name, encoding.charset().name()))
+        : Optional.empty();
   }
 }

@@ -9,13 +9,16 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 
 /** Writes cells as text: commas between cells, texts in quotes. Not thread-safe. */
 final class CommaTextWriter implements Closeable {
   private final String name;
   private final Writer out;
-  private int column;
+  private final List<String> cells = new ArrayList<>();
+  private long rowLength;
   private int filledCells;
   private int filledRows;
   private long written;
@@ -32,32 +35,35 @@ final class CommaTextWriter implements Closeable {
    * @param index position of the cell in its row, from 0; cells between the last one and this are
    *     empty
    */
-  void cell(int index, String text) throws IOException {
+  void cell(int index, String text) {
     if (text.isBlank()) {
       return;
     }
     TableLimits.checkColumns(name, index + 1);
-    for (; column < index; column++) {
-      out.append(',');
+    rowLength += text.length();
+    TableLimits.checkRow(name, rowLength);
+    while (cells.size() < index) {
+      cells.add("");
     }
-    out.append(Csv.quoted(text));
-    written += text.length() + 1;
+    cells.add(text);
     filledCells++;
   }
 
-  void row(Collection<String> cells) throws IOException {
+  void row(Collection<String> texts) throws IOException {
     int index = 0;
-    for (String text : cells) {
+    for (String text : texts) {
       cell(index++, text);
     }
     endRow();
   }
 
   void endRow() throws IOException {
-    out.append('\n');
+    String line = Csv.unixLine(cells, ',');
+    out.write(line);
     filledRows += filledCells > 1 ? 1 : 0;
-    written += column;
-    column = 0;
+    written += line.length();
+    cells.clear();
+    rowLength = 0;
     filledCells = 0;
     TableLimits.checkBytes(name, written);
   }

@@ -158,7 +158,7 @@ public final class TableItemPreparer implements ItemPreparer {
   /** A model of one text takes a file as that text. */
   private static String text(byte[] file) {
     try {
-      return TextFile.read("The file", new ByteArrayInputStream(file))
+      return TextFile.read("The file", new ByteArrayInputStream(file), null)
           .map(TextFile::text)
           .orElseThrow(
               () ->

@@ -223,7 +223,7 @@ class ConvertedFileTest {
       String escaped = cell.replaceAll("['\\\\]", "\\\\$0").replace("\n", "\\n");
       arff.append("'%s'%s%d\n".formatted(escaped, random.nextBoolean() ? " , " : "\t", i));
       json.append("{\"a\":%s,\"b\":%d}\n".formatted(mapper.writeValueAsString(cell), i));
-      expected.append(Csv.quoted(cell)).append(',').append(i).append('\n');
+      expected.append(Csv.unixLine(List.of(cell, Integer.toString(i)), ','));
     }
 
     assertThat(text(file("a.arff", arff.toString()))).isEqualTo(expected.toString());

@@ -114,10 +114,11 @@ class ParquetWritersIT {
   private static List<Map<String, String>> rows(ConvertedFile converted) throws IOException {
     List<Map<String, String>> rows = new ArrayList<>();
     try (BufferedReader text = Files.newBufferedReader(converted.path())) {
-      List<String> names = Csv.read(text).orElseThrow();
-      for (var cells = Csv.read(text); cells.isPresent(); cells = Csv.read(text)) {
+      Iterator<List<String>> lines = Csv.rows(text, ',');
+      List<String> names = lines.next();
+      while (lines.hasNext()) {
         Map<String, String> row = new HashMap<>();
-        Iterator<String> cell = cells.get().iterator();
+        Iterator<String> cell = lines.next().iterator();
         names.forEach(name -> row.put(name, cell.hasNext() ? cell.next() : ""));
         assertThat(cell).as("cells without a column").isExhausted();
         rows.add(row);

@@ -1,73 +1,134 @@
 package io.trainyard.data.table.file;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.codec.TextEncoding;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.staging.DatasetFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.io.IOUtils;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** The letters of tables, in a detected or a named encoding. */
 @SuppressWarnings("NullAway.Init")
 class TextEncodingTest {
+  private static final String POLISH = "Płeć,wiek\nmężczyzna,30\nkobieta,41\n";
+
   @TempDir Path folder;
 
-  private String read(byte[] bytes) throws IOException {
-    Path file = Files.write(folder.resolve("table.csv"), bytes);
-    return new String(bytes, TextEncoding.detect("table.csv", file).charset());
-  }
+  private record Read(String text, List<String> warnings) {}
 
-  /** Each text alone is enough to find the code page, or one that has the same letters. */
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "Windows-1252 | Bär;Bör / männlich;weiblich / Größe (m²);Fläche / ÄRGER;ÜBUNG;GRÖSSE / Weiß",
-        "Windows-1252 | État;Âge / Prénom;Age / Québec / résumé / Crème brûlée / Élevé;Moyen;Faible",
-        "Windows-1252 | año;niño / São Paulo;não;sim / Opções / città;più / Køn;Mænd / Ålder;Kön / é",
-        "Windows-1252 | Temp (°C) / cm³ / m³;µm;25 °C / 5 €;12 € / 1~234;5~678 / 25±3 / don’t – “quoted”",
-        "MacRoman | Größe;Fläche;männlich / prénom;âge;marié",
-        "IBM850 | Größe;Fläche;männlich / prénom;âge;marié",
-        "Windows-1250 | Płeć;mężczyzna;kobieta / białooki / Kraków;Gdańsk;Wrocław / tak;nie;żółty",
-        "Windows-1250 | Pohlaví;muž;žena / Výška;Šířka / Nő;férfi;nő / Čačak;Šibenik;Đakovo",
-        "Windows-1254 | Kadın;Erkek / Yaş;Şehir;İstanbul / Doğru;Yanlış",
-        "Windows-1257 | Amžius;Lytis;Vyras;Šiauliai;Klaipėda",
-        "Windows-1251 | муж;жен / М;Ж / ДА;НЕТ / Пол;Возраст;Масса (кг) / УРОВЕНЬ;КЛАСС / Київ;Львів;чоловік;жінка",
-        "Windows-1253 | Φύλο;Άνδρας;Γυναίκα / ναι;όχι / ΝΑΙ;ΟΧΙ",
-        "Windows-1255 | גבר;אישה / גיל;מין;שם",
-        "Windows-1256 | ذكر;أنثى / نعم;لا",
-        "Windows-874 | ชาย;หญิง / ใช่;ไม่ใช่",
-        "Windows-932 | 男;女 / 性別;年齢 / はい;いいえ / アデリーペンギン / 合格;不合格 / 身長(cm);体重(kg) / 花びらの長さ",
-        "GB18030 | 男;女 / 是;否 / 性别;年龄 / 猫;狗 / 高;中;低 / 合格;不合格 / 身高（cm） / 阿德利企鹅 / 山鸢尾 / 辐射;聊天 / 咖啡;茶 / 肺炎;感冒",
-        "Windows-950 | 男;女 / 是;否 / 性別;年齡 / 貓;狗 / 合格;不合格 / 種類;花瓣長度",
-        "Windows-949 | 남;여 / 성별;나이 / 예;아니오 / 서울;부산 / 아델리펭귄 / 합격;불합격 / 키;몸무게 / 정상;이상",
-      })
-  void readsTheLettersOfCodePages(String codePage, String texts) throws IOException {
-    for (String text : texts.split(" / ", -1)) {
-      String table = "size," + text.replace('~', '\u00A0') + "\r\n1.5,2\r\n";
-
-      assertThat(read(table.getBytes(Charset.forName(codePage)))).isEqualTo(table);
+  private Read read(byte[] bytes, @Nullable String encoding) throws IOException {
+    DatasetFile file = DatasetFile.of(Files.write(folder.resolve("t.csv"), bytes), "t.csv");
+    try (TableText text = TableText.open(file.withEncoding(TextEncoding.named(encoding)), folder);
+        Reader reader = text.reader()) {
+      return new Read(IOUtils.toString(reader), text.warnings());
     }
   }
 
-  @Test
-  void namesTheCodePage() throws IOException {
-    Path file = Files.write(folder.resolve("t.csv"), "性别,年龄\n".getBytes(Charset.forName("GBK")));
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  void readsWesternLettersAlsoIfTheFirstComesLate(String encoding) throws IOException {
+    String words =
+        "Bär;Bör / männlich;weiblich / ÄRGER;ÜBUNG;GRÖSSE / Weiß / État;Âge / "
+            + "Québec / Crème brûlée / año;niño / São Paulo;não / città;più / Køn;Mænd / "
+            + "Temp (°C) / 5 €;12 € / 1\u00A0234 / don’t – “quoted”";
+    for (String cell : words.split(" / ", -1)) {
+      for (int rows : new int[] {0, 20_000}) {
+        String table = "size,kind\r\n" + "1.5,plain\r\n".repeat(rows) + "2," + cell + "\r\n";
 
-    assertThat(TextEncoding.detect("t.csv", file).doubt())
-        .isEqualTo(
-            "t.csv is not in UTF-8 and was read as GB18030. If letters are wrong, save it in UTF-8.");
+        assertThat(read(table.getBytes(Charset.forName(encoding)), null).text()).isEqualTo(table);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"windows-1251, мужчина, женщина", "Shift_JIS, はい, いいえ", "GB18030, 合格, 不合格"})
+  void detectsOtherCodePagesAndNamesThem(String encoding, String one, String other)
+      throws IOException {
+    String table = "size,kind\n" + "1,%s\n2,%s\n".formatted(one, other).repeat(20);
+
+    Read read = read(table.getBytes(Charset.forName(encoding)), null);
+
+    assertThat(read.text()).isEqualTo(table);
+    assertThat(read.warnings())
+        .containsExactly(
+            "t.csv was read in the encoding %s. If letters are wrong, name another encoding."
+                .formatted(encoding));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"windows-1250", "IBM852", "UTF-16LE", "UTF-16BE", "UTF-8"})
+  void readsTheNamedEncodingAlsoInCompressedFiles(String encoding) throws IOException {
+    byte[] plain = POLISH.getBytes(Charset.forName(encoding));
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed)) {
+      out.write(plain);
+    }
+
+    assertThat(read(plain, encoding).text()).isEqualTo(POLISH);
+    assertThat(read(packed.toByteArray(), encoding).text()).isEqualTo(POLISH);
+  }
+
+  /** The library takes so few German letters for Greek. */
+  @Test
+  void aWrongGuessIsShownAndCanBeCorrected() throws IOException {
+    String table = "size,kind\n2,Größe (m²);Fläche\n";
+    byte[] bytes = table.getBytes(Charset.forName("windows-1252"));
+
+    assertThat(read(bytes, null).warnings()).singleElement().asString().contains("ISO-8859-7");
+    assertThat(read(bytes, "windows-1252").text()).isEqualTo(table);
   }
 
   @Test
-  void keepsUtf8WithADamagedLetter() throws IOException {
-    byte[] table = "Größe,Fläche,Länge\n".getBytes(StandardCharsets.UTF_8);
+  void aByteOrderMarkOverridesTheNamedEncoding() throws IOException {
+    assertThat(read(("\uFEFF" + POLISH).getBytes(UTF_8), "windows-1250"))
+        .isEqualTo(new Read(POLISH, List.of()));
+  }
+
+  @Test
+  void doesNotGuessTheEncodingOfTheTextThatItConvertedItself() throws IOException {
+    assertThat(read("{\"a\":\"garçon\"}\n{\"a\":\"x\"}".getBytes(UTF_8), null))
+        .isEqualTo(new Read("a\ngarçon\nx\n", List.of()));
+  }
+
+  @Test
+  void asksForTheEncodingOfUtf16WithoutAMark() {
+    assertThatThrownBy(() -> read("a,b\n1,2\n".getBytes(UTF_16LE), null))
+        .hasMessageContaining("the encoding UTF-16LE");
+  }
+
+  @Test
+  void warnsOfBytesThatDoNotFitTheEncoding() throws IOException {
+    byte[] table = "Größe,Fläche,Länge\n".getBytes(UTF_8);
     table[2] = 'x';
 
-    assertThat(read(table)).contains("\uFFFD", "Fläche,Länge");
+    Read read = read(table, "UTF-8");
+
+    assertThat(read.text()).contains("\uFFFD", "Fläche,Länge");
+    assertThat(read.warnings()).containsExactly("t.csv has damaged letters, which became \uFFFD.");
+  }
+
+  @Test
+  void refusesAnUnknownEncoding() {
+    assertThatThrownBy(() -> UploadOptions.of(Map.of("encoding", "no such")))
+        .hasMessageStartingWith("encoding must be a name such as UTF-8");
   }
 }

@@ -64,7 +64,8 @@ class TextColumnsTest {
     return lines(
         "c,size,label\n",
         40,
-        i -> Csv.quoted(template.formatted(word(i))) + "," + i % 7 + ".5," + label(i));
+        i ->
+            Csv.line(List.of(template.formatted(word(i)), i % 7 + ".5", label(i))).stripTrailing());
   }
 
   @ParameterizedTest

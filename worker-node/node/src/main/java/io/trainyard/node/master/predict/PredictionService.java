@@ -22,6 +22,7 @@ import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
+import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.explain.ActivationImages;
@@ -100,7 +101,7 @@ public final class PredictionService implements Predictor {
         manifests,
         testData,
         nanoTime,
-        new RowOptions(false, DateOrder.AS_TRAINED, null));
+        new RowOptions(false, DateOrder.AS_TRAINED, null, null));
   }
 
   @Override
@@ -227,10 +228,11 @@ public final class PredictionService implements Predictor {
   }
 
   /** Passes all items to the sink, and returns the warnings that came up while reading them. */
-  private static List<String> read(
-      Items items, ItemPreparer preparer, List<String> classes, ItemSink sink) throws IOException {
+  private List<String> read(Items items, ItemPreparer preparer, List<String> classes, ItemSink sink)
+      throws IOException {
     if (items instanceof Items.Table table) {
-      return preparer.read(table.file().asDatasetFile(), table.scratch(), classes, sink);
+      DatasetFile file = table.file().asDatasetFile().withEncoding(rows.encoding());
+      return preparer.read(file, table.scratch(), classes, sink);
     }
     Items.Listed listed = (Items.Listed) items;
     preparer.checkKind(listed.kind());

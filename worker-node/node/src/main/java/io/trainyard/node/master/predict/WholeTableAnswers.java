@@ -48,7 +48,8 @@ final class WholeTableAnswers implements WholeTablePredictor.PredictionSink {
       WholeTablePredictor kind, InferenceModel model, Items items, ItemPreparer preparer)
       throws IOException {
     if (items instanceof Items.Table table) {
-      kind.predict(model, table.file().asDatasetFile(), table.scratch(), this);
+      DatasetFile file = table.file().asDatasetFile().withEncoding(options.encoding());
+      kind.predict(model, file, table.scratch(), this);
       return notes;
     }
     Path scratch = Files.createTempDirectory("trainyard-rows");

@@ -1,6 +1,6 @@
 package io.trainyard.node.worker.script;
 
-import java.nio.charset.StandardCharsets;
+import io.trainyard.contract.codec.TextEncoding;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -21,7 +21,7 @@ record Requirements(List<String> lines, boolean local) {
   /** An editable package would point into a folder that is deleted after the run. */
   static Requirements parse(byte[] file) {
     List<String> lines =
-        text(file)
+        TextEncoding.text(file, null)
             .replaceAll("\\\\\\R", " ")
             .lines()
             .map(
@@ -32,12 +32,5 @@ record Requirements(List<String> lines, boolean local) {
             .filter(line -> !line.isEmpty() && !CLIENT.matcher(line).matches())
             .toList();
     return new Requirements(lines, lines.stream().anyMatch(LOCAL.asMatchPredicate()));
-  }
-
-  /** PowerShell writes UTF-16, and Notepad may add a byte order mark. */
-  private static String text(byte[] file) {
-    boolean wide = file.length > 1 && (file[0] & 0xFE) == 0xFE;
-    return new String(file, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-        .replace("\uFEFF", "");
   }
 }

@@ -13,6 +13,7 @@ import io.trainyard.contract.run.RunView;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +28,9 @@ class RunsCsvTest {
 
     BufferedReader csv = new BufferedReader(new StringReader(RunsCsv.of(List.of(run))));
 
-    List<String> header = Csv.read(csv).orElseThrow();
-    List<String> cells = Csv.read(csv).orElseThrow();
+    Iterator<List<String>> rows = Csv.rows(csv, ',');
+    List<String> header = rows.next();
+    List<String> cells = rows.next();
     assertThat(cells).hasSameSizeAs(header);
     assertThat(
             Stream.of("runId", "name", "notes", "tags", "epochs")
@@ -39,7 +41,7 @@ class RunsCsvTest {
             "a, \"b\"\nc",
             "'@x,y",
             Integer.toString(run.training().hyperparameters().epochs()));
-    assertThat(Csv.read(csv)).isEmpty();
+    assertThat(rows).isExhausted();
   }
 
   @Test

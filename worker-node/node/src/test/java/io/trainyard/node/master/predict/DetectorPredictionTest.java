@@ -99,7 +99,8 @@ class DetectorPredictionTest {
 
   private static Predictor fromLowestThreshold(Predictor predictor) {
     return predictor.reading(
-        new Predictor.RowOptions(false, DateOrder.AS_TRAINED, PredictedObjects.MIN_THRESHOLD));
+        new Predictor.RowOptions(
+            false, DateOrder.AS_TRAINED, PredictedObjects.MIN_THRESHOLD, null));
   }
 
   private static Item photo() throws IOException {

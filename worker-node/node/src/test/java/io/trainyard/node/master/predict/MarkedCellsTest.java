@@ -120,7 +120,7 @@ class MarkedCellsTest {
 
     Prediction prediction =
         service
-            .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null))
+            .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null, null))
             .predict("run", new Item.Row(row));
 
     assertThat(row).containsEntry("lift", "Ja").containsEntry("district", "south");

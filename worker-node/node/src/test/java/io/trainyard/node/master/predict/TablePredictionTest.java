@@ -278,7 +278,7 @@ class TablePredictionTest {
     List<ItemPrediction> rows = new ArrayList<>();
 
     classifyTable(
-        predictionService.reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null)),
+        predictionService.reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null, null)),
         FAULTY_ROWS,
         rows);
 
@@ -288,7 +288,7 @@ class TablePredictionTest {
     assertThatThrownBy(
             () ->
                 predictionService
-                    .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null))
+                    .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null, null))
                     .predict("run-a", new Item.Row(Map.of("age", 22))))
         .hasMessageStartingWith("Refused in strict mode: There is no column sex");
   }

@@ -71,6 +71,11 @@ multipart/form-data:
         type: string
         description: >-
           For a table: the delimiter, which is a comma, semicolon, tab, vertical bar or blank.
+      encoding:
+        type: string
+        description: >-
+          The encoding of the text files, such as `UTF-8` or `windows-1250`. By default, it is
+          detected. A byte order mark overrides it.
       decimalComma:
         type: string
         description: >-
