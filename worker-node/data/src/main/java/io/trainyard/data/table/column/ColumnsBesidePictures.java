@@ -58,11 +58,7 @@ public final class ColumnsBesidePictures {
   public List<String> informative() {
     return columns.stream()
         .filter(column -> !namesSplits(column))
-        .filter(
-            column ->
-                UninformativeColumns.reason(
-                        column, layout.header(), !layout.unnamed().get(column.index()))
-                    == null)
+        .filter(column -> UninformativeColumns.isInformative(column, layout))
         .map(TableColumn::name)
         .toList();
   }

@@ -29,11 +29,7 @@ public final class ListingColumns {
     return IntStream.range(0, profiles.size())
         .mapToObj(this::column)
         .filter(column -> column.use() == ColumnUse.NUMBER)
-        .filter(
-            column ->
-                UninformativeColumns.reason(
-                        column, layout.header(), !layout.unnamed().get(column.index()))
-                    == null)
+        .filter(column -> UninformativeColumns.isInformative(column, layout))
         .map(TableColumn::name)
         .toList();
   }

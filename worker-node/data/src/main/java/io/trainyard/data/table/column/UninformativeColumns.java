@@ -2,6 +2,7 @@ package io.trainyard.data.table.column;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.data.detection.Shares;
+import io.trainyard.data.table.file.TableLayout;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -136,5 +137,9 @@ final class UninformativeColumns {
 
   static String lastWord(String name) {
     return words(name).stream().reduce("", (earlier, later) -> later);
+  }
+
+  static boolean isInformative(TableColumn column, TableLayout layout) {
+    return reason(column, layout.header(), !layout.unnamed().get(column.index())) == null;
   }
 }

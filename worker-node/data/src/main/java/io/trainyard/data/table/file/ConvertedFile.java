@@ -181,14 +181,11 @@ record ConvertedFile(
   static ConvertedFile unpack(DatasetFile file, InputStream in, Path folder) throws IOException {
     String name = file.name();
     Path text = Files.createTempFile(folder, "table-", ".txt");
-    try (OutputStream out = Files.newOutputStream(text)) {
-      checkSize(name, IOUtils.copyLarge(in, out, 0, TableLimits.MAX_UNPACKED_BYTES + 1));
-    } catch (IOException | RuntimeException e) {
-      PatientFiles.delete(text);
-      throw e;
-    }
     boolean kept = false;
     try {
+      try (OutputStream out = Files.newOutputStream(text)) {
+        checkSize(name, IOUtils.copyLarge(in, out, 0, TableLimits.MAX_UNPACKED_BYTES + 1));
+      }
       ConvertedFile table = ofText(file.unpacked(text, name), folder, /* temporary= */ true);
       kept = table.path().equals(text);
       return table;

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Holds the pages of one Parquet table. DuckDB writes pages of 100 MB and larger dictionaries, so a
@@ -41,12 +39,7 @@ final class PageBuffers {
     if (size > maxBytes || room < 0) {
       throw TableLimits.tooLarge(name, maxBytes);
     }
-    try (FileChannel file =
-        FileChannel.open(
-            Files.createTempFile(folder, "page-", ".staged"),
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE)) {
+    try (FileChannel file = ScratchChannel.open(folder, "page-")) {
       for (int left = size; left > 0; left -= PIECE_BYTES) {
         write(onHeap(in, Math.min(left, PIECE_BYTES)), file);
       }

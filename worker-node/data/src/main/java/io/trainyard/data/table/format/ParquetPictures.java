@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,12 +40,7 @@ public final class ParquetPictures implements Closeable {
     this.column = column;
     // Picture files hardly shrink, so only a file that repeats them unpacks to much more.
     this.maxBytes = TableLimits.MAX_UNPACKED_BYTES + Files.size(table.path());
-    this.file =
-        FileChannel.open(
-            Files.createTempFile(folder, "pictures-", ".staged"),
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE);
+    this.file = ScratchChannel.open(folder, "pictures-");
   }
 
   /**

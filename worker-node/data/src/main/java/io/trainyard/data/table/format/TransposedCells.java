@@ -11,9 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,12 +28,7 @@ final class TransposedCells implements Closeable {
 
   TransposedCells(String name, Path folder) throws IOException {
     this.name = name;
-    this.file =
-        FileChannel.open(
-            Files.createTempFile(folder, "columns-", ".staged"),
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE);
+    this.file = ScratchChannel.open(folder, "columns-");
     this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
   }
 
