@@ -9,6 +9,7 @@ import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.VersionAnswer;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.error.ErrorCode;
@@ -51,6 +52,8 @@ public final class DatasetChangeCommand extends ClusterCommand {
   @Option(names = "--onto-newest")
   private boolean ontoNewest;
 
+  private final List<String> encodingNotes = new ArrayList<>();
+
   public DatasetChangeCommand(CommandContext context) {
     super(context);
   }
@@ -70,10 +73,10 @@ public final class DatasetChangeCommand extends ClusterCommand {
   private ChangeList changes(DatasetView base) {
     ChangeList changes = new ChangeList(base, renamed);
     if (corrections != null) {
-      changes.correct(EditedTable.read(corrections, TextEncoding.named(encoding)));
+      changes.correct(read(corrections));
     }
     if (labels != null) {
-      changes.addLabelled(EditedTable.read(labels, TextEncoding.named(encoding)), added);
+      changes.addLabelled(read(labels), added);
     }
     try {
       changes.addFiles(added);
@@ -81,6 +84,16 @@ public final class DatasetChangeCommand extends ClusterCommand {
       throw new UsageException(e.problem().detail(), e);
     }
     return changes;
+  }
+
+  /** These tables have no preview, so a guessed code page is reported. */
+  private EditedTable read(Path file) {
+    EditedTable table = EditedTable.read(file, TextEncoding.named(encoding));
+    if (encoding == null && table.encoding().isCodePage()) {
+      encodingNotes.add(
+          ImportNote.READ_IN_ENCODING.sentence(file.toString(), table.encoding().charset().name()));
+    }
+    return table;
   }
 
   /** A table that was made for an earlier version would silently change other items. */
@@ -116,10 +129,11 @@ public final class DatasetChangeCommand extends ClusterCommand {
         conflict);
   }
 
-  private static List<String> sentences(VersionAnswer answer) {
+  private List<String> sentences(VersionAnswer answer) {
     DatasetView made = answer.dataset();
     List<String> text = new ArrayList<>();
     text.add(made.versionName() + " is stored: " + DatasetText.changes(made) + ".");
+    text.addAll(encodingNotes);
     text.addAll(answer.notes());
     text.add(
         "`trainyard clone RUN --dataset "
