@@ -7,6 +7,8 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Adds the window's formats of times to those of numbers. Thread-safe. */
 public final class LocalFormats extends NumberFormats {
@@ -109,5 +111,15 @@ public final class LocalFormats extends NumberFormats {
         ? texts.get(
             "training.time.minutes", minutes <= 10 ? minutes : 5 * Math.round(minutes / 5.0))
         : texts.get("training.time.hours", Math.round(minutes / 60.0));
+  }
+
+  /** Returns a typed number with a decimal point and without groups; empty if it is none. */
+  public Optional<String> readNumber(String typed) {
+    String separator = integer(1000).substring(1, 2);
+    boolean grouped =
+        typed.matches(
+            "-?[1-9]\\d{0,2}(%1$s\\d{3})+((?!%1$s)[.,]\\d+)?".formatted(Pattern.quote(separator)));
+    String plain = (grouped ? typed.replace(separator, "") : typed).replace(',', '.');
+    return Optional.of(plain).filter(text -> text.matches("-?\\d+(\\.\\d+)?"));
   }
 }

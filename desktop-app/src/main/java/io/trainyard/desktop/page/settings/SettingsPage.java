@@ -4,21 +4,25 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ChoiceNames;
-import io.trainyard.desktop.control.KeyboardShortcutsCard;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.ShortcutTexts;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.desktop.text.Language;
+import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.Theme;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -40,8 +44,7 @@ public final class SettingsPage extends Page {
             texts.get("settings.about"),
             line(texts.get("settings.home"), LabelFactory.of(home.folder().toString(), "mono")),
             LabelFactory.wrapped(texts.get("settings.fonts"), "caption"));
-    VBox page =
-        new VBox(new ClustersCard(context, home), look, KeyboardShortcutsCard.of(texts), about);
+    VBox page = new VBox(new ClustersCard(context, home), look, shortcuts(texts), about);
     page.getStyleClass().add("page");
     page.setMaxWidth(WIDTH + 48);
     setContent(Nodes.scrolling(page));
@@ -100,5 +103,25 @@ public final class SettingsPage extends Page {
               context.preferences().change(settings -> settings.withChartsPerSecond(times));
             });
     return LabelFactory.line(12, slider, value);
+  }
+
+  private static TitledCard shortcuts(Translations texts) {
+    GridPane grid = new GridPane();
+    grid.setHgap(20);
+    grid.setVgap(7);
+    BiConsumer<String, String> row =
+        (name, keys) -> {
+          Label label = LabelFactory.of(keys, "mono");
+          label.setMinWidth(Label.USE_PREF_SIZE);
+          grid.addRow(
+              grid.getRowCount(), label, LabelFactory.wrapped(texts.get("help." + name), "muted"));
+        };
+    row.accept("places", ShortcutTexts.of(texts, "1") + " … " + ShortcutTexts.of(texts, "4"));
+    row.accept("find", ShortcutTexts.of(texts, "K"));
+    row.accept("train", ShortcutTexts.of(texts, "N"));
+    row.accept("settings", ShortcutTexts.of(texts, ","));
+    row.accept("this", "F1");
+    row.accept("command", "trainyard --help");
+    return new TitledCard(texts.get("help.title"), grid);
   }
 }

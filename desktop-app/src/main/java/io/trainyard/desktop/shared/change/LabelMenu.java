@@ -68,8 +68,8 @@ public final class LabelMenu extends MenuButton {
     LocalFormats formats = texts.formats();
 
     Consumer<String> typed = changes.selection().guardAnswer(give);
-    NameDialog.ask(this, texts, prompt(), "", text -> TypedNumber.read(text, formats).isPresent())
-        .flatMap(text -> TypedNumber.read(text, formats))
+    NameDialog.ask(this, texts, prompt(), "", text -> formats.readNumber(text).isPresent())
+        .flatMap(formats::readNumber)
         .ifPresent(typed);
   }
 

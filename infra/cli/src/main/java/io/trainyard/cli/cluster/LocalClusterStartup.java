@@ -1,6 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.ShutdownHook;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.LocalStart;
 import io.trainyard.localcluster.control.StartFailedException;
@@ -27,8 +28,8 @@ public record LocalClusterStartup(Console console) {
   public LocalClusterStatus awaitReady(SupervisorOptions wanted, Map<String, String> defaults)
       throws IOException, InterruptedException {
     StartProgressPrinter printer = new StartProgressPrinter(console);
-    Thread hook = new Thread(printer::interrupted, "background-hint");
-    Runtime.getRuntime().addShutdownHook(hook);
+    ShutdownHook hook = new ShutdownHook("background-hint", printer::interrupted);
+    hook.install();
     try {
       return new LocalStart(wanted, console.environment(), printer).awaitReady(defaults);
     } catch (StartFailedException e) {
@@ -37,7 +38,7 @@ public record LocalClusterStartup(Console console) {
       throw e;
     } finally {
       printer.clear();
-      Runtime.getRuntime().removeShutdownHook(hook);
+      hook.close();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.ShutdownHook;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.StatusWatch;
 import io.trainyard.localcluster.control.SupervisorClient;
@@ -30,8 +31,8 @@ final class RunningClusterPrinter {
   /** Returns when the cluster ends. Ctrl+C ends this process only, with exit code 130. */
   void printUntilClusterEnds(LocalClusterStatus first) throws IOException {
     remember(first);
-    Thread hook = new Thread(this::printBackgroundHint, "background-hint");
-    Runtime.getRuntime().addShutdownHook(hook);
+    ShutdownHook hook = new ShutdownHook("background-hint", this::printBackgroundHint);
+    hook.install();
     console.print(
         "Watching the services. Ctrl+C ends this display; `trainyard down` stops the cluster. In"
             + " a script, use `trainyard up --detach`, which returns here.");
@@ -43,7 +44,7 @@ final class RunningClusterPrinter {
       now = watch.next(UPDATE_TIMEOUT);
     }
     supervisor.ifPresent(ending -> ending.onExit().join());
-    Runtime.getRuntime().removeShutdownHook(hook);
+    hook.close();
     console.print("The local cluster has stopped.");
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.cli.script;
 
+import io.trainyard.cli.terminal.ShutdownHook;
 import io.trainyard.contract.internal.script.ScriptHost;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
@@ -18,7 +19,7 @@ final class Interruption implements AutoCloseable {
 
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
-  private final Thread hook = new Thread(this::outlastScript, "interruption");
+  private final ShutdownHook hook = new ShutdownHook("interruption", this::outlastScript);
   private final ScriptHost host;
 
   /**
@@ -32,7 +33,7 @@ final class Interruption implements AutoCloseable {
   Interruption(ScriptHost host) throws IOException {
     this.host = host;
     witness = SystemRequirements.isWindows() ? null : new ProcessBuilder("/bin/sh").start();
-    Runtime.getRuntime().addShutdownHook(hook);
+    hook.install();
   }
 
   /** Returns the end of the run. A script may well exit with 0 after Ctrl+C. */
@@ -68,11 +69,6 @@ final class Interruption implements AutoCloseable {
     if (witness != null) {
       witness.destroyForcibly();
     }
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException stopping) {
-      // The hook runs, and ends this program.
-      return;
-    }
+    hook.close();
   }
 }

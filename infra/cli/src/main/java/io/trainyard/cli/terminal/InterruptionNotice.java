@@ -13,14 +13,14 @@ public final class InterruptionNotice implements AutoCloseable {
   private final TerminalOutput terminal;
   private final boolean barOnTerminal;
   private final AtomicReference<List<String>> lines;
-  private final Thread hook;
+  private final ShutdownHook hook;
 
   private InterruptionNotice(
       TerminalOutput terminal, boolean barOnTerminal, String beforeSubmission) {
     this.terminal = terminal;
     this.barOnTerminal = barOnTerminal;
     this.lines = new AtomicReference<>(List.of(beforeSubmission));
-    this.hook = new Thread(this::printNotice, "interruption");
+    this.hook = new ShutdownHook("interruption", this::printNotice);
   }
 
   /**
@@ -33,7 +33,7 @@ public final class InterruptionNotice implements AutoCloseable {
     InterruptionNotice notice =
         new InterruptionNotice(
             terminal, barOnTerminal, "Interrupted before a " + what + " was submitted.");
-    Runtime.getRuntime().addShutdownHook(notice.hook);
+    notice.hook.install();
     return notice;
   }
 
@@ -50,13 +50,7 @@ public final class InterruptionNotice implements AutoCloseable {
   /** Removes the notice, because nothing is followed any more. */
   @Override
   public void close() {
-    try {
-      boolean removed = Runtime.getRuntime().removeShutdownHook(hook);
-      assert removed;
-    } catch (IllegalStateException stopping) {
-      // The JVM is shutting down, and the hook prints the notice.
-      return;
-    }
+    hook.close();
   }
 
   private void printNotice() {

@@ -33,7 +33,9 @@ public final class DesktopCommand extends ProcessCommand {
   public static final String COMPILER = "-XX:TieredStopAtLevel=1";
 
   private static final String MAIN = "io.trainyard.desktop.DesktopMain";
-  private static final List<String> HEADLESS_DISPLAY =
+
+  /** The options with which JavaFX draws without a display. */
+  public static final List<String> HEADLESS_DISPLAY =
       List.of(
           "-Dglass.platform=Monocle",
           "-Dmonocle.platform=Headless",

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +37,10 @@ public record ChartBenchReport(
     RunsTable table) {
   private static final String MAIN = "io.trainyard.tools.window.ChartBenchMain";
   private static final List<String> JVM =
-      List.of(
-          "-Xmx2g",
-          "-XX:+UseSerialGC",
-          DesktopCommand.COMPILER,
-          "-Dglass.platform=Monocle",
-          "-Dmonocle.platform=Headless",
-          "-Dprism.order=sw",
-          "-Djava.awt.headless=true");
+      Stream.concat(
+              Stream.of("-Xmx2g", "-XX:+UseSerialGC", DesktopCommand.COMPILER),
+              DesktopCommand.HEADLESS_DISPLAY.stream())
+          .toList();
 
   public ChartBenchReport {
     entries = List.copyOf(entries);

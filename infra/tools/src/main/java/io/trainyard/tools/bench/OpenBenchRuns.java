@@ -1,5 +1,6 @@
 package io.trainyard.tools.bench;
 
+import io.trainyard.cli.terminal.ShutdownHook;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.ErrorCode;
@@ -18,7 +19,7 @@ final class OpenBenchRuns implements AutoCloseable {
   private final TrainyardClient client;
   private final TerminalOutput terminal;
   private final Set<String> open = new LinkedHashSet<>();
-  private final Thread hook = new Thread(this::cancelAll, "bench-interruption");
+  private final ShutdownHook hook = new ShutdownHook("bench-interruption", this::cancelAll);
   private boolean stopped;
 
   private OpenBenchRuns(TrainyardClient client, TerminalOutput terminal) {
@@ -28,7 +29,7 @@ final class OpenBenchRuns implements AutoCloseable {
 
   static OpenBenchRuns withShutdownHook(TrainyardClient client, TerminalOutput terminal) {
     OpenBenchRuns runs = new OpenBenchRuns(client, terminal);
-    Runtime.getRuntime().addShutdownHook(runs.hook);
+    runs.hook.install();
     return runs;
   }
 
@@ -76,13 +77,7 @@ final class OpenBenchRuns implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      boolean removed = Runtime.getRuntime().removeShutdownHook(hook);
-      assert removed;
-    } catch (IllegalStateException stopping) {
-      // The JVM is shutting down, and the hook cancels the runs.
-      return;
-    }
+    hook.close();
     cancelAll();
   }
 }

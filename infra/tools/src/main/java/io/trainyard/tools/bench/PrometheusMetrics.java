@@ -10,27 +10,18 @@ record PrometheusMetrics(String text) {
     return new PrometheusMetrics(String.join("\n", nodes));
   }
 
-  /** The sum of all series with this exact name and label; 0 if there is none. */
-  double sum(String name, String label) {
-    return text.lines()
-        .filter(line -> line.startsWith(name + "{"))
-        .filter(line -> labels(line).contains(label))
-        .mapToDouble(line -> value(line, name))
-        .filter(Double::isFinite)
-        .sum();
-  }
-
-  /** The sum of all series with this exact name and any labels; 0 if there is none. */
-  double sum(String name) {
+  /** The sum of all series with this exact name and at least these labels; 0 if there is none. */
+  double sum(String name, String... labels) {
     return text.lines()
         .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
+        .filter(line -> labels(line).containsAll(List.of(labels)))
         .mapToDouble(line -> value(line, name))
         .filter(Double::isFinite)
         .sum();
   }
 
   private static List<String> labels(String line) {
-    String inside = line.substring(line.indexOf('{') + 1, line.lastIndexOf('}'));
+    String inside = line.substring(line.indexOf('{') + 1, Math.max(0, line.lastIndexOf('}')));
     return List.of(inside.split(",", -1));
   }
 

@@ -4,6 +4,7 @@ import io.trainyard.cli.cluster.DownCommand;
 import io.trainyard.cli.cluster.LocalClusterAccess;
 import io.trainyard.cli.cluster.LocalClusterStartup;
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.ShutdownHook;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.internal.file.PatientFiles;
@@ -41,7 +42,7 @@ final class SoakCluster implements AutoCloseable {
   private final boolean temporary;
   private final TrainyardHome home;
   private final SupervisorClient supervisor;
-  private final Thread hook = new Thread(this::stop, "soak-end");
+  private final ShutdownHook hook = new ShutdownHook("soak-end", this::stop);
   private volatile boolean kept;
   private boolean ended;
 
@@ -69,7 +70,7 @@ final class SoakCluster implements AutoCloseable {
       throw new LocalClusterException(
           "A cluster is already running in " + path + "; choose another --home.");
     }
-    Runtime.getRuntime().addShutdownHook(cluster.hook);
+    cluster.hook.install();
     try {
       LocalClusterStatus ready =
           new LocalClusterStartup(cluster.console)
@@ -163,12 +164,6 @@ final class SoakCluster implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    try {
-      boolean removed = Runtime.getRuntime().removeShutdownHook(hook);
-      assert removed;
-    } catch (IllegalStateException stopping) {
-      // The JVM is shutting down.
-      return;
-    }
+    hook.close();
   }
 }

@@ -1,10 +1,7 @@
-package io.trainyard.desktop.shared.change;
+package io.trainyard.desktop.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.text.Language;
-import io.trainyard.desktop.text.LocalFormats;
-import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +24,7 @@ class TypedNumberTest {
         "ENGLISH; many;"
       })
   void readsGroupsAsTheWindowWritesThem(Language language, String typed, @Nullable String number) {
-    assertThat(TypedNumber.read(typed, new Translations(language).formats()))
+    assertThat(new Translations(language).formats().readNumber(typed))
         .isEqualTo(Optional.ofNullable(number));
   }
 
@@ -38,8 +35,7 @@ class TypedNumberTest {
       LocalFormats formats = new Translations(language).formats();
       for (int i = 0; i < 500; i++) {
         int number = random.nextInt() >> random.nextInt(32);
-        assertThat(TypedNumber.read(formats.integer(number), formats))
-            .contains(String.valueOf(number));
+        assertThat(formats.readNumber(formats.integer(number))).contains(String.valueOf(number));
       }
     }
   }
