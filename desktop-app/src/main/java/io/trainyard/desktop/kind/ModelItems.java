@@ -1,5 +1,6 @@
 package io.trainyard.desktop.kind;
 
+import io.trainyard.client.FileToClassify;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
@@ -56,4 +57,9 @@ public interface ModelItems {
 
   /** Finds out what files and folders stand for. Blocks. */
   GivenFiles recognise(List<Path> given);
+
+  /** The given folder, if it has a table that may list its files. Blocks. */
+  default Optional<Path> folderWithTable(List<Path> given) {
+    return FileToClassify.folderWithTable(given);
+  }
 }

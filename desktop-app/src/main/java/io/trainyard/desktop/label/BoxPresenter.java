@@ -12,6 +12,7 @@ import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -54,6 +55,23 @@ final class BoxPresenter implements LabelPresenter {
     return answers.entrySet().stream()
         .map(file -> BoxCsv.lines(file.getKey(), file.getValue().objects()))
         .collect(Collectors.joining("", BoxCsv.HEADER, ""));
+  }
+
+  /** A detector takes about half a second for each picture. */
+  @Override
+  public int filesPerRequest() {
+    return 4;
+  }
+
+  @Override
+  public int mistakesInAssessment() {
+    return 24;
+  }
+
+  /** The text of an answer only counts the boxes. */
+  @Override
+  public Optional<String> asLabel(String answer) {
+    return Optional.empty();
   }
 
   /** Guessing finds no objects, so a detector has its stricter score instead. */

@@ -1,8 +1,11 @@
 package io.trainyard.desktop.label;
 
+import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.Optional;
 
 final class ClassPresenter implements LabelPresenter {
   @Override
@@ -18,6 +21,21 @@ final class ClassPresenter implements LabelPresenter {
   @Override
   public String caption(Translations texts, ItemPrediction answer) {
     return ranked(texts, answer, 0);
+  }
+
+  @Override
+  public List<ClassCount> sampleGroups(List<ClassCount> classes) {
+    return classes;
+  }
+
+  @Override
+  public String problem(Translations texts, List<ClassAccuracy> classes) {
+    Optional<ClassAccuracy> baseline = ClassAccuracy.baselineNotBeaten(classes);
+    if (baseline.isPresent()) {
+      return texts.get("run.class.guessing", baseline.get().name());
+    }
+    List<ClassAccuracy> never = classes.stream().filter(ClassAccuracy::isNeverPredicted).toList();
+    return never.isEmpty() ? "" : texts.get("run.class.never", never.size(), never.get(0).name());
   }
 
   /** Returns a text such as "cat · 87 %"; empty if the answer has fewer classes. */

@@ -1,12 +1,15 @@
 package io.trainyard.desktop.label;
 
+import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.internal.label.AnswerCsv;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.desktop.kind.FileBatches;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
@@ -70,9 +73,34 @@ public interface LabelPresenter {
     return text(texts, "change.newName");
   }
 
+  /** The classes by which the samples of a dataset are grouped; none to show them ungrouped. */
+  default List<ClassCount> sampleGroups(List<ClassCount> classes) {
+    return List.of();
+  }
+
+  /** Warns of what the score of a model hides about its classes; may be empty. */
+  default String problem(Translations texts, List<ClassAccuracy> classes) {
+    return "";
+  }
+
+  /** How many files one request asks about. The first answers should come within seconds. */
+  default int filesPerRequest() {
+    return FileBatches.BATCH;
+  }
+
+  /** How many mistakes come with an assessment. Other mistakes are loaded page by page. */
+  default int mistakesInAssessment() {
+    return 0;
+  }
+
   /** The classes or tags that an answer gives its item. */
   default List<String> given(ItemPrediction answer) {
     return answer.classes().stream().limit(1).map(ClassProbability::label).toList();
+  }
+
+  /** The label that an item gets if the user accepts this answer; empty if there is none. */
+  default Optional<String> asLabel(String answer) {
+    return Optional.of(answer);
   }
 
   /** The probability of the answer; 1 if the model gives none. */

@@ -29,7 +29,7 @@ final class NumberPresenter implements LabelPresenter {
 
   @Override
   public String describe(Translations texts, LabelType label) {
-    NumberLabel scale = label.numberScale().orElseThrow();
+    NumberLabel scale = ((OneNumber) label).scale();
     return amounts(
         texts,
         "datasets.numberRange",
@@ -46,7 +46,7 @@ final class NumberPresenter implements LabelPresenter {
   /** Names the range of the other labels, so that a typo stands out. */
   @Override
   public String prompt(Translations texts, LabelType label) {
-    NumberLabel scale = label.numberScale().orElseThrow();
+    NumberLabel scale = ((OneNumber) label).scale();
     return amounts(texts, "change.number", scale.levels().lowest(), scale.levels().highest());
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.guard;
 
+import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -21,9 +22,10 @@ final class LabelRule {
       Pattern.compile(
           "io\\.trainyard\\.(data\\.(array|folder|picture|recording|sound|table|tags)|engine\\.(detection|tags|forecast)|desktop\\.kind\\.boxes)\\b.*");
 
-  /** The released fields that have a value for one kind only. */
-  private static final Pattern FIELD_OF_A_KIND =
-      Pattern.compile("(number|tag|box)Label|predicts(Tags|Boxes)");
+  /** Methods that have a value for one kind only, or that pass the question for boxes on. */
+  private static final Pattern QUESTION =
+      Pattern.compile(
+          "(number|tag|box)Label|predicts(Tags|Boxes)|numberScale|perItem|hasBoxes|detects\\w*");
 
   private static final List<Class<?>> DESCRIPTIONS =
       List.of(NumberLabel.class, TagLabel.class, BoxLabel.class);
@@ -36,8 +38,9 @@ final class LabelRule {
         .filter(type -> !OWN_PACKAGES.matcher(type.getPackageName()).matches())
         .filter(LabelRule::testsTheKind)
         .filter(type -> DESCRIPTIONS.stream().noneMatch(type::isEquivalentTo))
-        .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+        .map(type -> type.getName().replaceAll("\\$.*", ""))
         .distinct()
+        .map(name -> name.substring(name.lastIndexOf('.') + 1))
         .sorted()
         .toList();
   }
@@ -48,7 +51,7 @@ final class LabelRule {
             .anyMatch(LabelRule::isKind)
         || (!isKind(type)
             && type.getFieldAccessesFromSelf().stream().anyMatch(LabelRule::picksAKind))
-        || type.getCodeUnitAccessesFromSelf().stream().anyMatch(LabelRule::readsTheFieldOfAKind);
+        || type.getCodeUnitAccessesFromSelf().stream().anyMatch(LabelRule::asksForAKind);
   }
 
   /** A switch over the enum reads its constants, too. */
@@ -57,11 +60,21 @@ final class LabelRule {
         && access.getTargetOwner().isEquivalentTo(LabelKind.class);
   }
 
-  private static boolean readsTheFieldOfAKind(JavaAccess<?> call) {
-    return (FIELD_OF_A_KIND.matcher(call.getName()).matches()
-            && call.getTargetOwner().getPackageName().startsWith("io.trainyard.contract"))
-        || (call.getName().equals("of")
-            && DESCRIPTIONS.stream().anyMatch(call.getTargetOwner()::isEquivalentTo));
+  private static boolean asksForAKind(JavaAccess<?> call) {
+    JavaClass owner = call.getTargetOwner();
+    return (QUESTION.matcher(call.getName()).matches()
+            && !owner.getPackageName().startsWith("io.trainyard.data"))
+        || (call.getName().equals("of") && DESCRIPTIONS.stream().anyMatch(owner::isEquivalentTo))
+        || isYesOrNoAboutALabel(call);
+  }
+
+  /** Finds {@code hasClasses()} and its kin by their form, so that a new name does not hide one. */
+  private static boolean isYesOrNoAboutALabel(JavaAccess<?> call) {
+    JavaClass owner = call.getTargetOwner();
+    return (owner.isEquivalentTo(LabelKind.class) || owner.isAssignableTo(LabelType.class))
+        && call.getTarget() instanceof AccessTarget.CodeUnitAccessTarget method
+        && method.getRawParameterTypes().isEmpty()
+        && method.getRawReturnType().isEquivalentTo(boolean.class);
   }
 
   private static boolean isKind(JavaClass type) {

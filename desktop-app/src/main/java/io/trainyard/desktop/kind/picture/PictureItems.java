@@ -10,6 +10,7 @@ import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.Questions;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The pictures that a model takes. If it was trained on drawings, the user can draw one. */
 public record PictureItems(boolean drawable, boolean detects) implements ModelItems {
@@ -48,5 +49,11 @@ public record PictureItems(boolean drawable, boolean detects) implements ModelIt
     }
     List<Path> pictures = GivenFiles.paths(files, FileToClassify.Kind.PICTURE);
     return pictures.isEmpty() ? new GivenFiles.Unfit() : new GivenFiles.Items(pictures, true);
+  }
+
+  /** The tables beside the pictures of a detector are annotations. */
+  @Override
+  public Optional<Path> folderWithTable(List<Path> given) {
+    return detects ? Optional.empty() : FileToClassify.folderWithTable(given);
   }
 }

@@ -80,7 +80,7 @@ final class DatasetDetailsCard extends VBox {
   private void showStored(DatasetEntry.Stored dataset) {
     LabelType label = LabelType.of(dataset.view());
     // The other cards name the classes.
-    if (!label.kind().hasClasses() && !KindViews.of(dataset.view().kind()).forecasts()) {
+    if (label.names().isEmpty() && !KindViews.of(dataset.view().kind()).forecasts()) {
       add(List.of(LabelPresenters.of(label).describe(texts, label)));
     }
     add(datasetTexts.storedNotes(dataset.view()));

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.Recommendation;
@@ -12,6 +13,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.shared.choice.ModelOption;
@@ -205,14 +207,15 @@ final class TrainBar extends VBox {
         entry instanceof DatasetEntry.Stored stored
             ? stored.view().name()
             : preview.name().get().strip();
-    boolean boxes =
+    LabelKind label =
         entry instanceof DatasetEntry.Stored stored
-            ? LabelType.of(stored.view()).kind().hasBoxes()
+            ? LabelType.of(stored.view()).kind()
             : entry instanceof DatasetEntry.Staged staged
-                && LabelType.of(staged.upload().preview()).kind().hasBoxes();
+                ? LabelType.of(staged.upload().preview()).kind()
+                : LabelPresenters.USUAL;
     return RunNames.next(
         dataset,
-        ModelOption.of(run.model(), run.hyperparameters()).kind(boxes),
+        ModelOption.of(run.model(), run.hyperparameters()).kind(label),
         context.snapshot().runs().stream().map(RunView::name).filter(Objects::nonNull));
   }
 

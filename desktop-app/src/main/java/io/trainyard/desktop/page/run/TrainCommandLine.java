@@ -70,7 +70,7 @@ final class TrainCommandLine {
       return true;
     }
     if (definition == HyperparameterCatalog.RESOLUTION) {
-      return run.training().labelKind().hasBoxes();
+      return definition.obstacleWith(run.training().labelKind()).isEmpty();
     } else if (definition == HyperparameterCatalog.ADAMW_FACTOR) {
       return run.training()
           .hyperparameters()

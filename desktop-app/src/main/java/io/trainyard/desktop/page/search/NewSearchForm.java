@@ -237,9 +237,7 @@ final class NewSearchForm extends ScrollPane {
         ? form.encoder()
             .map(
                 encoder ->
-                    form.detects()
-                        ? texts.modelNames().detector(encoder.key())
-                        : texts.modelNames().of(chosen.type(), encoder.key(), false, false))
+                    texts.modelNames().of(form.label(), chosen.type(), encoder.key(), false, false))
             .orElse("")
         : chosen.type().label(texts.locale());
   }

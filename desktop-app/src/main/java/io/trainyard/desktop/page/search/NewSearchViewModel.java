@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -99,8 +100,8 @@ final class NewSearchViewModel {
     check();
   }
 
-  boolean detects() {
-    return suitable.detects();
+  LabelKind label() {
+    return suitable.label();
   }
 
   boolean isUnsuitable(ModelOption type) {

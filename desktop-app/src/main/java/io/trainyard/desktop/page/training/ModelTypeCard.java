@@ -14,6 +14,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.network.NetworkDiagram;
 import io.trainyard.desktop.text.Translations;
@@ -74,7 +75,7 @@ final class ModelTypeCard extends VBox {
     Nodes.fillWidth(this);
     setPrefWidth(320);
     setMinWidth(0);
-    setId("model-" + model.kind(false));
+    setId("model-" + model.kind(LabelPresenters.USUAL));
     ClickableNode.makeClickable(this, name.getText(), choose);
     setAccessibleRole(AccessibleRole.RADIO_BUTTON);
     Nodes.collapseIfHidden(this);

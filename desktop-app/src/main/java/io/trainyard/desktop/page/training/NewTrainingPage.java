@@ -161,7 +161,7 @@ public final class NewTrainingPage extends Page {
         form.isRecommendedAsShown(model) && !(selected && check.refusal().isPresent()));
     card.showTime(networks.timeOf(model));
     card.showNetwork(form.additional(), networks, dataset.isMnist());
-    card.setDetector(form.options().detects());
+    card.setDetector(form.options().label().hasBoxes());
     card.setUnsuitable(form.unsuitableReason(model));
   }
 
@@ -178,7 +178,7 @@ public final class NewTrainingPage extends Page {
         .orElseGet(
             () ->
                 RunNames.next(
-                    form.dataset().get(), model.kind(form.options().detects()), names.stream()));
+                    form.dataset().get(), model.kind(form.options().label()), names.stream()));
   }
 
   private void updateButtons() {

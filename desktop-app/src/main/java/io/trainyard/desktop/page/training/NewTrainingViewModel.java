@@ -115,7 +115,7 @@ final class NewTrainingViewModel {
   }
 
   boolean offers(ModelOption option) {
-    return option.pretrained() ? !encoders().isEmpty() : !options.detects();
+    return option.pretrained() ? !encoders().isEmpty() : options.offers(option);
   }
 
   private boolean suitsDataset(ModelOption option) {

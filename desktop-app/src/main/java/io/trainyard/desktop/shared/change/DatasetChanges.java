@@ -3,6 +3,7 @@ package io.trainyard.desktop.shared.change;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.label.LabelType;
@@ -13,6 +14,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.Selection;
@@ -98,10 +100,13 @@ public final class DatasetChanges implements AutoCloseable {
     return limit.get().isPresent() && versions.get().isEmpty();
   }
 
-  /** Whether the labels are boxes, which only a labelling tool can change. */
-  boolean hasBoxes() {
+  /** What the shown dataset predicts, also if it cannot be changed. */
+  LabelKind kind() {
     return lastLoaded.stream()
-        .anyMatch(dataset -> shows(dataset) && LabelType.of(dataset).kind().hasBoxes());
+        .filter(this::shows)
+        .findAny()
+        .map(dataset -> LabelType.of(dataset).kind())
+        .orElse(LabelPresenters.USUAL);
   }
 
   public boolean takesItems() {

@@ -84,11 +84,12 @@ final class ItemGallery extends VBox {
         stored
             ? grid.source().answered() && !changes.labels().numbers()
             : changes.runId().isPresent();
-    accept.setVisible(answered && !changes.hasBoxes());
-    keep.setVisible(stored && !changes.hasBoxes());
-    Nodes.setShown(relabel, !changes.hasBoxes());
+    accept.setVisible(answered && !changes.kind().hasBoxes());
+    keep.setVisible(stored && !changes.kind().hasBoxes());
+    Nodes.setShown(relabel, !changes.kind().hasBoxes());
     chosen.setText(count == 0 ? "" : texts.get("runs.chosen", count));
-    keys.setText(changes.hasBoxes() ? texts.get("change.keys.enlarge") : changes.keysHint(stored));
+    keys.setText(
+        changes.kind().hasBoxes() ? texts.get("change.keys.enlarge") : changes.keysHint(stored));
   }
 
   private void selectAll() {
@@ -166,7 +167,7 @@ final class ItemGallery extends VBox {
           default -> name == null ? null : () -> relabel(changes.labels().picked(current(), name));
         };
     boolean leavesOut = key == KeyCode.DELETE || key == KeyCode.BACK_SPACE;
-    if (action == null || (changes.hasBoxes() && !leavesOut)) {
+    if (action == null || (changes.kind().hasBoxes() && !leavesOut)) {
       return false;
     }
     action.run();

@@ -77,7 +77,7 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     Optional<DoubleFunction<Node>> drawing =
         subject
             .path()
-            .filter(any -> cells.isEmpty() && !changes.hasBoxes())
+            .filter(any -> cells.isEmpty() && !changes.kind().hasBoxes())
             .map(file -> side -> preview(changes, file, side));
     return new ListedItem(
         review(changes),

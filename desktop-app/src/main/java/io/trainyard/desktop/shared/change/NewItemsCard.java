@@ -10,6 +10,8 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.kind.FileButtons;
+import io.trainyard.desktop.label.LabelPresenter;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
@@ -165,16 +167,16 @@ public final class NewItemsCard extends VBox {
     int open = viewModel.undecided().size();
     Optional<Exception> failure = viewModel.proposals().failure().get();
     boolean model = changes.runId().isPresent();
+    LabelPresenter presenter = LabelPresenters.of(changes.kind());
     String waiting =
         texts.get(
             model && !changes.labels().numbers() ? "change.open.proposed" : "change.open", open);
-    String done = changes.hasBoxes() ? "change.exports" : "change.allLabelled";
     hint.setText(
         proposing
             ? texts.get("change.proposing")
             : failure
                 .map(cause -> FailureMessage.of(texts, cause).happened())
-                .orElse(open > 0 ? waiting : texts.get(done)));
+                .orElse(open > 0 ? waiting : presenter.text(texts, "change.allLabelled")));
     hint.setVisible(any || proposing || failure.isPresent());
     progress.setVisible(proposing);
     retry.setVisible(!proposing && !viewModel.proposals().unanswered().isEmpty());
@@ -184,7 +186,7 @@ public final class NewItemsCard extends VBox {
     list.setVisible(any);
     limit.setText(changes.limit().get().orElse(""));
     limit.setVisible(changes.limit().get().isPresent());
-    String how = texts.get(changes.hasBoxes() ? "change.invite.boxes" : "change.invite.hint");
+    String how = presenter.text(texts, "change.invite.hint");
     invitation
         .getChildren()
         .setAll(new EmptyStatePanel(Material2AL.ADD, texts.get("change.invite"), how));

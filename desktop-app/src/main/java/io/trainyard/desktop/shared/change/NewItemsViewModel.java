@@ -48,7 +48,7 @@ final class NewItemsViewModel {
   }
 
   void add(List<Path> given) {
-    if (changes.hasBoxes()) {
+    if (changes.kind().hasBoxes()) {
       // Only the master reads the export of a labelling tool, so it stays whole.
       var exports = given.stream().map(path -> Decision.label(Subject.ofFile(path), null)).toList();
       changes.change(draft -> draft.with(exports));

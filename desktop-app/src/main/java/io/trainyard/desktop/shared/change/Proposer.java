@@ -110,7 +110,10 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
                 .isPresent();
     int count = (int) rows.stream().filter(labelled).count();
     // Beside rows with tags, an empty cell means an item without tags.
-    if (count == rows.size() || (count > 0 && LabelType.of(dataset).kind().isList())) {
+    LabelType label = LabelType.of(dataset);
+    if (rows.isEmpty()
+        || (count > 0
+            && rows.stream().allMatch(row -> label.isLabel(column.map(row::get).orElse(""))))) {
       return new Content(rows.size(), List.of());
     }
     List<ItemPrediction> answers =

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.change;
 
+import io.trainyard.desktop.label.LabelPresenters;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,9 @@ record Review(
 
   /** The model's answer as a label. Its guess of a number is no better than a known number. */
   Optional<String> proposal() {
-    return renamed(changes.hasBoxes() ? null : answer)
+    return Optional.ofNullable(answer)
+        .flatMap(LabelPresenters.of(changes.kind())::asLabel)
+        .flatMap(this::renamed)
         .filter(proposed -> !renamed(label).equals(Optional.of(proposed)))
         .filter(any -> label == null || !changes.labels().numbers());
   }

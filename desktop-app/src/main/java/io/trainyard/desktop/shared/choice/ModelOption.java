@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.choice;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -38,8 +39,8 @@ public record ModelOption(ModelType type, boolean pretrained) {
   }
 
   /** Its word in the names of runs. */
-  public String kind(boolean boxes) {
-    return RunNames.kind(type, pretrained, boxes);
+  public String kind(LabelKind label) {
+    return RunNames.kind(type, pretrained, label);
   }
 
   /** Whether a run can set the hyperparameter. An encoder sees each picture once, unchanged. */

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
@@ -15,6 +16,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.desktop.label.LabelPresenters;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -142,12 +144,12 @@ public record ModelOptions(
 
   /** Whether a form lists the option. It lists an unsuitable model type with its reason. */
   public boolean offers(ModelOption option) {
-    return option.pretrained() ? !encoders().isEmpty() : !detects();
+    return option.pretrained() ? !encoders().isEmpty() : !label().hasBoxes();
   }
 
-  /** Whether the dataset has boxes, so that its only model is a detector. */
-  public boolean detects() {
-    return dataset != null && LabelType.of(dataset).kind().hasBoxes();
+  /** What the dataset predicts; the usual kind while it is unknown. */
+  public LabelKind label() {
+    return dataset == null ? LabelPresenters.USUAL : LabelType.of(dataset).kind();
   }
 
   /** What the master says about a model type that does not suit the dataset. */

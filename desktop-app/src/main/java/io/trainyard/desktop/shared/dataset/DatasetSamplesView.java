@@ -37,10 +37,16 @@ final class DatasetSamplesView extends VBox {
     this.texts = texts;
   }
 
-  /** Takes the name of the label column, and no classes if the label is a number or tags. */
+  /** Takes the name of the label column, the classes to group by, and the names of all classes. */
   void show(
-      List<String> columns, List<ItemSample> samples, String label, List<ClassCount> classes) {
-    if (!KindViews.areDrawn(samples)) {
+      List<String> columns,
+      List<ItemSample> samples,
+      String label,
+      List<ClassCount> classes,
+      List<String> names) {
+    if (samples.stream().anyMatch(sample -> sample.boxes() != null)) {
+      showBoxes(samples, names);
+    } else if (!KindViews.areDrawn(samples)) {
       getChildren().setAll(SampleRows.of(columns, samples, label));
     } else if (classes.isEmpty()) {
       FlowPane tiles = new FlowPane(GAP, GAP);
@@ -64,8 +70,7 @@ final class DatasetSamplesView extends VBox {
     }
   }
 
-  /** Shows pictures with their boxes. */
-  void showBoxes(List<ItemSample> samples, List<String> classes) {
+  private void showBoxes(List<ItemSample> samples, List<String> classes) {
     // The page shows its dataset again every few seconds, which must not take the focus away.
     if (samples.equals(withBoxes)
         && !getChildren().isEmpty()

@@ -2,7 +2,6 @@ package io.trainyard.desktop.shared.dataset;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.desktop.control.TitledCard;
@@ -41,17 +40,13 @@ public final class ItemsCards extends VBox {
       String label,
       List<ClassCount> counts,
       LabelType type) {
-    LabelKind kind = type.kind();
-    List<ClassCount> classes = kind.hasClasses() ? counts : List.of();
-    if (kind.hasBoxes()) {
-      samples.showBoxes(items, type.names());
-    } else {
-      samples.show(columns, items, label, kind.isOneClass() ? classes : List.of());
-    }
+    LabelPresenter presenter = LabelPresenters.of(type);
+    List<ClassCount> classes = type.names().isEmpty() ? List.of() : counts;
+    List<ClassCount> groups = presenter.sampleGroups(classes);
+    samples.show(columns, items, label, groups, type.names());
     balance.show(classes);
     getChildren().retainAll(samplesCard);
-    if (!classes.isEmpty() && !(kind.isOneClass() && KindViews.areDrawn(items))) {
-      LabelPresenter presenter = LabelPresenters.of(kind);
+    if (!classes.isEmpty() && (groups.isEmpty() || !KindViews.areDrawn(items))) {
       TitledCard card = new TitledCard(presenter.text(texts, "datasets.balance"), balance);
       card.note().setText(presenter.text(texts, "datasets.balanceNote"));
       getChildren().add(card);

@@ -140,7 +140,7 @@ final class ClassifiedFilesCard extends TitledCard {
 
   void show(ModelRow model, boolean pictures, LabelType type) {
     label = type;
-    Nodes.setShown(saveCoco, type.kind().hasBoxes());
+
     ofPictures = pictures;
     note().setText(model.name());
     showClasses();
@@ -177,7 +177,7 @@ final class ClassifiedFilesCard extends TitledCard {
   }
 
   private void showSummary() {
-    saveCoco.setDisable(viewModel.running().get() || viewModel.detected().isEmpty());
+    Nodes.setShown(saveCoco, !viewModel.running().get() && !viewModel.detected().isEmpty());
     String error = viewModel.error().get();
     boolean waiting = viewModel.running().get() && viewModel.pictures().isEmpty();
     String count =

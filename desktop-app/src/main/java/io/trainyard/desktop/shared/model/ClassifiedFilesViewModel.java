@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * Classifies many pictures or text files with one model, and sorts them, the least certain first.
  */
 final class ClassifiedFilesViewModel {
-  /** A detector takes about half a second for each picture. */
-  private static final int DETECTOR_BATCH = 4;
 
   private final ModelApi api;
   private final TaskRunner tasks;
@@ -127,7 +125,7 @@ final class ClassifiedFilesViewModel {
     new FileBatches(
             batch -> api.predictAll(model.runId(), batch),
             texts,
-            model.detects() ? DETECTOR_BATCH : FileBatches.BATCH)
+            LabelPresenters.of(model.label()).filesPerRequest())
         .answer(
             files,
             reporter,

@@ -45,7 +45,7 @@ final class DetectionPane extends BorderPane {
     this.texts = texts;
     view = new BoxView(texts);
     counts = new ObjectCounts(texts, this::show);
-    card.extend(counts);
+    card.answerWith(counts);
     hint.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
     hint.setOnMouseClicked(click -> choose.run());
     StackPane stage = new StackPane(view, hint);

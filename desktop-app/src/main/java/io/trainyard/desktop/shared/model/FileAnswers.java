@@ -54,7 +54,7 @@ final class FileAnswers {
                     progress ->
                         new Given(
                             details.items().recognise(given),
-                            FileToClassify.folderWithTable(given)))
+                            details.items().folderWithTable(given)))
                 .onSuccess(found -> answer(model, details, found))
                 .onFailure(this::showFailure));
   }
@@ -66,9 +66,7 @@ final class FileAnswers {
     GivenFiles files = given.files();
     if (files instanceof GivenFiles.Whole whole) {
       tableCard.start(model, details, whole.path(), this::showFailure);
-    } else if (files instanceof GivenFiles.Items
-        && given.folder().isPresent()
-        && !details.label().kind().hasBoxes()) {
+    } else if (files instanceof GivenFiles.Items && given.folder().isPresent()) {
       tableCard.start(
           model,
           details,

@@ -54,19 +54,13 @@ record ModelRow(
     return modelId == null;
   }
 
-  boolean detects() {
-    return label.hasBoxes();
-  }
-
   boolean isForecast() {
     return EstimateTexts.isForecast(estimate);
   }
 
   /** The model type and its encoder or trees. */
   String kindText(Translations texts) {
-    return detects()
-        ? texts.modelNames().detector(encoder)
-        : texts.modelNames().of(kind, encoder, adapters, trees);
+    return texts.modelNames().of(label, kind, encoder, adapters, trees);
   }
 
   /** The model of a run, or its newest checkpoint; empty if it has neither. */

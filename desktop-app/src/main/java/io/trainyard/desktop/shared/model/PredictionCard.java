@@ -1,6 +1,5 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
@@ -13,7 +12,6 @@ import io.trainyard.desktop.label.LabelPresenter;
 import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.change.SimilarPicturesRow;
 import io.trainyard.desktop.shared.model.PredictionViewModel.DetailsFailure;
-import io.trainyard.desktop.text.ClassAccuracyTexts;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.ScoreTexts;
@@ -56,6 +54,7 @@ final class PredictionCard extends VBox {
   private final PredictionRemarks remarks;
   private final VBox similar = new VBox();
   private final Button retry;
+  private boolean answers = true;
 
   /** The position, from 0, selects the colour. {@code close} is null for the only card. */
   PredictionCard(
@@ -98,9 +97,11 @@ final class PredictionCard extends VBox {
     showSimilar();
   }
 
-  /** Adds a part below the answer. */
-  void extend(Node part) {
+  /** Shows this part in place of the answer. */
+  void answerWith(Node part) {
+    answers = false;
     body.getChildren().add(part);
+    showState();
   }
 
   private void showSimilar() {
@@ -137,12 +138,10 @@ final class PredictionCard extends VBox {
     PredictionState state = prediction.state().get();
     ModelDetails details = prediction.details().get().orElse(ModelDetails.UNKNOWN);
     List<ClassAccuracy> classes = details.classes();
-    LabelKind label = details.label().kind();
+    LabelPresenter presenter = LabelPresenters.of(details.label());
     Estimate estimate = prediction.row().get().estimate();
     verdict.setText(
-        !label.isOneClass() || (estimate != null && estimate.rare() != null)
-            ? ""
-            : new ClassAccuracyTexts(texts).problem(classes));
+        estimate != null && estimate.rare() != null ? "" : presenter.problem(texts, classes));
     answer.setText("");
     source.setText("");
     bars.setVisible(false);
@@ -153,8 +152,7 @@ final class PredictionCard extends VBox {
     explain(state);
     if (state instanceof PredictionState.Predicted result && readable) {
       source.setText(sourceText(result.prediction()));
-      // A detector answers in the picture beside its card.
-      if (!prediction.row().get().detects()) {
+      if (answers) {
         showAnswer(result.prediction().asItem());
       }
     } else if (state instanceof PredictionState.NoQuestion && !classes.isEmpty()) {
@@ -162,7 +160,7 @@ final class PredictionCard extends VBox {
       bars.show(classes);
       bars.setVisible(true);
       long items = classes.stream().mapToLong(ClassAccuracy::items).sum();
-      hint.setText(LabelPresenters.of(label).text(texts, "models.accuracyByClass", items));
+      hint.setText(presenter.text(texts, "models.accuracyByClass", items));
     }
     awaitAnswer();
   }

@@ -193,7 +193,7 @@ public final class TryPane extends HBox implements AutoCloseable {
       Runnable close = tried.models().size() > 1 ? () -> tried.models().remove(model) : null;
       PredictionCard card = new PredictionCard(model, cards.getChildren().size(), texts, close);
       Node shown = card;
-      if (model.row().get().detects()) {
+      if (model.row().get().label().hasBoxes()) {
         shown = new DetectionPane(model, card, texts, close == null, () -> input.choose());
       } else if (close == null) {
         card.getChildren().add(new AddTriedItem(changes, model));

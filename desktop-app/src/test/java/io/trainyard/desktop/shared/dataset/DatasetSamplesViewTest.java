@@ -26,7 +26,7 @@ class DatasetSamplesViewTest {
         WindowThread.get(
             () -> {
               DatasetSamplesView view = new DatasetSamplesView(new Translations(Language.ENGLISH));
-              view.show(List.of(), clips, "", List.of(new ClassCount("dog", 5, 0)));
+              view.show(List.of(), clips, "", List.of(new ClassCount("dog", 5, 0)), List.of("dog"));
               Scene scene = new Scene(new StackPane(view), 450, 200);
               scene.getRoot().applyCss();
               scene.getRoot().layout();

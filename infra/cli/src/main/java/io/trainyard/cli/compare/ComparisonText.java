@@ -1,6 +1,6 @@
 package io.trainyard.cli.compare;
 
-import io.trainyard.cli.label.LabelPresenters;
+import io.trainyard.cli.label.LabelPresenter;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Style;
@@ -43,7 +43,7 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
         o ->
             o.estimate() == null
                 ? NONE
-                : LabelPresenters.of(LabelType.kindOf(o.estimate().score().metric()))
+                : LabelPresenter.of(LabelType.kindOf(o.estimate().score().metric()))
                         .beforeEstimate()
                     + VerdictSentences.PLAIN.withInterval(o.estimate())
                     + VerdictSentences.PLAIN.inUse(o.estimate()));

@@ -3,7 +3,6 @@ package io.trainyard.cli.dataset;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.label.LabelPresenter;
-import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
@@ -74,7 +73,7 @@ public final class DatasetShowCommand extends ClusterCommand {
         texts && view.learnedColumns() == null
             ? "text"
             : DatasetText.item(view.kind(), view.itemShape(), view.learnedColumns());
-    LabelPresenter presenter = LabelPresenters.of(label.kind());
+    LabelPresenter presenter = LabelPresenter.of(label.kind());
     Optional<LabelPresenter.Field> own = presenter.describe(label, view.classItems());
     String names = own.isPresent() ? "" : "; " + view.classes() + " " + presenter.plural();
     line("items", QuantityFormat.count(view.items()) + ", each with " + item + names);

@@ -1,7 +1,6 @@
 package io.trainyard.cli.dataset;
 
 import io.trainyard.cli.label.LabelPresenter;
-import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ClassCount;
@@ -60,7 +59,7 @@ final class UploadSummaryText {
   private void itemsAndLabel() {
     items();
     LabelType label = LabelType.of(preview);
-    LabelPresenter presenter = LabelPresenters.of(label.kind());
+    LabelPresenter presenter = LabelPresenter.of(label.kind());
     presenter
         .describe(label, preview.balance().stream().map(ClassCount::items).toList())
         .ifPresentOrElse(

@@ -5,7 +5,6 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.text.FigureColumn;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ScoreMetric;
@@ -48,11 +47,5 @@ final class BoxPresenter implements LabelPresenter {
         .formatted(
             QuantityFormat.count(estimate.items(), "held-out picture"),
             Words.number(Objects.requireNonNull(estimate.boxes()).threshold(), 2));
-  }
-
-  @Override
-  public List<FigureColumn> figures() {
-    return List.of(
-        FigureColumn.OBJECTS, FigureColumn.PRECISION, FigureColumn.RECALL, FigureColumn.AP50);
   }
 }

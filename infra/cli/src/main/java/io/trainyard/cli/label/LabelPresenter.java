@@ -1,8 +1,8 @@
 package io.trainyard.cli.label;
 
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.text.FigureColumn;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.score.Estimate;
 import java.util.List;
@@ -15,6 +15,15 @@ public interface LabelPresenter {
 
   /** A line in the description of a dataset. */
   record Field(String name, String text) {}
+
+  static LabelPresenter of(LabelKind kind) {
+    return switch (kind) {
+      case CLASSES -> new ClassPresenter();
+      case NUMBER -> new NumberPresenter();
+      case TAGS -> new TagPresenter();
+      case BOXES -> new BoxPresenter();
+    };
+  }
 
   /** The answer for one item, with up to so many classes. */
   String answer(ItemPrediction answer, int top);
@@ -36,6 +45,11 @@ public interface LabelPresenter {
     return Optional.empty();
   }
 
+  /** Follows the number of proposed labels, and says how they are sorted. */
+  default String proposalOrder() {
+    return ", the most doubtful first";
+  }
+
   /** What several names of the label are called. */
   default String plural() {
     return "classes";
@@ -51,13 +65,9 @@ public interface LabelPresenter {
     return QuantityFormat.count(estimate.items(), "held-out item");
   }
 
-  /** The heading of the names in the table of {@link #figures}. */
+  /** The heading of the names in the table of figures. */
   default String heading() {
     return "CLASS";
-  }
-
-  default List<FigureColumn> figures() {
-    return List.of(FigureColumn.ITEMS, FigureColumn.PRECISION, FigureColumn.RECALL);
   }
 
   default Optional<String> figuresNote() {

@@ -39,4 +39,9 @@ final class NumberPresenter implements LabelPresenter {
                 Words.amount(scale.median()));
     return Optional.of(new Field("label", text));
   }
+
+  @Override
+  public String proposalOrder() {
+    return "";
+  }
 }

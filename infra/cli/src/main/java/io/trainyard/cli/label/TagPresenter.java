@@ -1,10 +1,8 @@
 package io.trainyard.cli.label;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.text.FigureColumn;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedTags;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -26,16 +24,6 @@ final class TagPresenter implements LabelPresenter {
   @Override
   public String heading() {
     return "TAG";
-  }
-
-  @Override
-  public List<FigureColumn> figures() {
-    return List.of(
-        FigureColumn.ITEMS,
-        FigureColumn.PRECISION,
-        FigureColumn.RECALL,
-        FigureColumn.CONFIDENCE,
-        FigureColumn.THRESHOLD);
   }
 
   @Override

@@ -8,10 +8,10 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.ModelFeature;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
@@ -61,9 +61,7 @@ public final class ModelThresholdCommand extends ClusterCommand {
     ModelsClient models = context.client().models();
     ModelView found = ModelLookup.find(context.client(), model);
     Assessment assessment = models.assessment(found.runId(), 0, 0);
-    if (LabelType.kindOf(found.testScore().metric()).hasBoxes()) {
-      throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
-    }
+    ModelFeature.STORED_THRESHOLD.require(LabelType.kindOf(found.testScore().metric()));
     if (assessment.classes().size() != 2) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, "Only a model of two classes has a threshold.");

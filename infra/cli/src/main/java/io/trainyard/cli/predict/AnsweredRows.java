@@ -1,7 +1,6 @@
 package io.trainyard.cli.predict;
 
 import io.trainyard.cli.label.LabelPresenter;
-import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.dataset.Preparation;
@@ -35,7 +34,7 @@ record AnsweredRows(AnsweredTable answers) {
   Table toTable(ModelInputs model) {
     Preparation preparation = model.preparation();
     LabelType label = LabelType.of(model);
-    LabelPresenter presenter = LabelPresenters.of(label.kind());
+    LabelPresenter presenter = LabelPresenter.of(label.kind());
     List<String> columns = answers.columns();
     int given = answers.mark() - label.answerColumns(1).size();
     List<Integer> shown = shownColumns(preparation, columns.subList(0, given));

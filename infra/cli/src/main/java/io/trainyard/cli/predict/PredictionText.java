@@ -1,6 +1,6 @@
 package io.trainyard.cli.predict;
 
-import io.trainyard.cli.label.LabelPresenters;
+import io.trainyard.cli.label.LabelPresenter;
 import io.trainyard.cli.label.ObjectTotals;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.codec.Words;
@@ -44,7 +44,7 @@ final class PredictionText implements PredictionView {
     terminal.print(
         name
             + "  "
-            + LabelPresenters.of(LabelType.kindOf(answer)).answer(answer, top)
+            + LabelPresenter.of(LabelType.kindOf(answer)).answer(answer, top)
             + terminal
                 .style()
                 .dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds())));

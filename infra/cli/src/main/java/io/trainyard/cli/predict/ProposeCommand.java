@@ -4,6 +4,7 @@ import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.NewFileCheck;
 import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.label.LabelPresenter;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.FileToClassify;
@@ -11,8 +12,8 @@ import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.ModelFeature;
 import io.trainyard.contract.model.ModelInputs;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,9 +60,7 @@ public final class ProposeCommand extends ClusterCommand {
     if (preparation != null && preparation.containsHistory()) {
       throw new UsageException("A forecast has no labels to propose.");
     }
-    if (label.kind().hasBoxes()) {
-      throw DetectorRefusal.DETECTOR_WITHOUT_PROPOSALS.exception();
-    }
+    ModelFeature.PROPOSALS.require(label.kind());
     ProposalTable table = new ProposalTable(models, run, output);
     table.addFiles(
         given.stream()
@@ -73,7 +72,7 @@ public final class ProposeCommand extends ClusterCommand {
         .forEach(file -> table.addTable(file.path(), label));
     int count = table.save();
     table.failed().print(context.terminal());
-    String order = label.kind().hasClasses() ? ", the most doubtful first" : "";
+    String order = LabelPresenter.of(label.kind()).proposalOrder();
     String text =
         "%s has %s%s. Correct the labels that you check, and delete the other rows. `trainyard dataset change DATASET --labels %1$s` then adds these items."
             .formatted(output, QuantityFormat.count(count, "proposal"), order);

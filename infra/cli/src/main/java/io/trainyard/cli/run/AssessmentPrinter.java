@@ -2,11 +2,11 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.label.LabelPresenter;
-import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.SeriesScore;
@@ -135,7 +135,8 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
   }
 
   private void details(Estimate estimate) {
-    LabelPresenter label = LabelPresenters.of(LabelType.kindOf(estimate.score().metric()));
+    LabelKind kind = LabelType.kindOf(estimate.score().metric());
+    LabelPresenter label = LabelPresenter.of(kind);
     String basis =
         "On " + label.basis(estimate) + (estimate.changed() == null ? "" : " of the changed data");
     List<ClassFigures> classes = assessment.classes();
@@ -148,14 +149,14 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
           .errorFigures(output.unicode() ? "R²" : "R2")
           .ifPresent(text -> sentence(basis + ": " + text + "."));
     } else if (classes.size() <= MAX_CLASSES) {
-      table(basis + ":", classes, label);
+      table(basis + ":", classes, kind);
     } else {
       List<ClassFigures> weakest = weakest(classes);
       table(
           "%s, the %s of %s %s with the lowest recall:"
               .formatted(basis, weakest.size(), classes.size(), label.plural()),
           weakest,
-          label);
+          kind);
     }
     if (estimate.beatsBaseline()) {
       columns();
@@ -199,11 +200,13 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
         .toList();
   }
 
-  private void table(String title, List<ClassFigures> classes, LabelPresenter label) {
+  private void table(String title, List<ClassFigures> classes, LabelKind kind) {
+    LabelPresenter label = LabelPresenter.of(kind);
+    List<FigureColumn> figures = FigureColumn.of(kind);
     Stream<String> titles =
-        label.figures().stream().map(column -> ">" + column.title().toUpperCase(Locale.ROOT));
+        figures.stream().map(column -> ">" + column.title().toUpperCase(Locale.ROOT));
     Table table = new Table(cells("~" + label.heading(), titles));
-    FigureColumn.rows(classes, label.figures())
+    FigureColumn.rows(classes, figures)
         .forEach(row -> table.row(cells(row.name(), row.cells().stream())));
     sentence(title);
     output.print(table.fitted(WIDTH, "..."));

@@ -66,10 +66,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
 
     String of(RunView run) {
       return switch (this) {
-        case MODEL ->
-            run.asTraining().filter(training -> training.labelKind().hasBoxes()).isPresent()
-                ? ModelNames.PLAIN.of(run)
-                : run.work().modelName();
+        case MODEL -> ModelNames.PLAIN.typeOf(run);
         case DATASET -> run.asTraining().map(Setting::dataset).orElse(NONE);
         case EPOCHS -> value(HyperparameterCatalog.EPOCHS.key(), run);
         case BATCH_SIZE -> value(HyperparameterCatalog.BATCH_SIZE.key(), run);

@@ -1,16 +1,24 @@
 package io.trainyard.contract.dataset;
 
 import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.error.ReasonCode;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the label of a table is taken for. */
+/** The kinds of thing that a model can predict. */
 public enum LabelKind {
-  CLASSES,
-  NUMBER,
-  TAGS,
-  /** Like {@link #TAGS}, it is in no answer. */
-  BOXES;
+  CLASSES(2, ReasonCode.SETTING_NEEDS_NUMBER),
+  NUMBER(1, ReasonCode.SETTING_NEEDS_CLASSES),
+  TAGS(1, ReasonCode.SETTING_NOT_WITH_TAGS),
+  BOXES(1, ReasonCode.SETTING_NOT_WITH_BOXES);
+
+  private final int minClasses;
+  private final ReasonCode settingRefusal;
+
+  LabelKind(int minClasses, ReasonCode settingRefusal) {
+    this.minClasses = minClasses;
+    this.settingRefusal = settingRefusal;
+  }
 
   /** What data with this preparation predicts. Data without one has classes. */
   public static LabelKind of(@Nullable Preparation preparation) {
@@ -54,7 +62,17 @@ public enum LabelKind {
     return this == BOXES;
   }
 
-  /** As the option predict has it. */
+  /** The fewest classes from which a model can learn. A number counts as one class. */
+  public int minClasses() {
+    return minClasses;
+  }
+
+  /** The reason to refuse a hyperparameter that does not apply to this kind. */
+  public ReasonCode settingRefusal() {
+    return settingRefusal;
+  }
+
+  /** The value of the option {@code predict}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

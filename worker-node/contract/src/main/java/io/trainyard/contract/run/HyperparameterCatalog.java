@@ -9,6 +9,7 @@ import static java.util.function.Predicate.not;
 
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.label.Tiles;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.internal.text.TimeText;
@@ -105,7 +106,7 @@ public final class HyperparameterCatalog {
                   NETWORK,
                   new WholeNumber(Tiles.AS_STORED, Tiles.MAX_RESOLUTION),
                   model -> model == ModelType.MLP ? Long.valueOf(Tiles.AS_STORED) : null)
-              .onlyFor(LabelKind::hasBoxes));
+              .onlyFor(LabelKind::hasBoxes, ReasonCode.SETTING_NEEDS_BOXES));
 
   public static final HyperparameterDefinition<Double> DROPOUT =
       declare(number("dropout", NETWORK, 0.9));

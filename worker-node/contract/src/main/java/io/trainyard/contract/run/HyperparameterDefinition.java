@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +33,7 @@ public final class HyperparameterDefinition<T> {
   private final HyperparameterType<T> type;
   private final Function<ModelType, @Nullable T> defaults;
   private final Predicate<LabelKind> labels;
+  private final Function<LabelKind, ReasonCode> refusal;
 
   private HyperparameterDefinition(Builder<T> described) {
     this.key = described.key;
@@ -41,6 +41,7 @@ public final class HyperparameterDefinition<T> {
     this.type = described.type;
     this.defaults = described.defaults;
     this.labels = described.labels;
+    this.refusal = described.refusal;
   }
 
   /** Describes a hyperparameter, which applies to all labels unless it says otherwise. */
@@ -50,6 +51,7 @@ public final class HyperparameterDefinition<T> {
     private final HyperparameterType<T> type;
     private final Function<ModelType, @Nullable T> defaults;
     private Predicate<LabelKind> labels = label -> true;
+    private Function<LabelKind, ReasonCode> refusal = LabelKind::settingRefusal;
 
     /**
      * @param key name of its JSON field, in camel case
@@ -66,6 +68,11 @@ public final class HyperparameterDefinition<T> {
       this.defaults = defaults;
     }
 
+    Builder<T> onlyFor(Predicate<LabelKind> fitting, ReasonCode otherwise) {
+      refusal = label -> otherwise;
+      return onlyFor(fitting);
+    }
+
     Builder<T> onlyFor(Predicate<LabelKind> fitting) {
       labels = fitting;
       return this;
@@ -78,16 +85,7 @@ public final class HyperparameterDefinition<T> {
 
   /** Why it must keep its default with this label; empty if it is free. */
   public Optional<ReasonCode> obstacleWith(LabelKind label) {
-    if (labels.test(label)) {
-      return Optional.empty();
-    } else if (Stream.of(LabelKind.values()).filter(labels).allMatch(LabelKind::hasBoxes)) {
-      return Optional.of(ReasonCode.SETTING_NEEDS_BOXES);
-    } else if (label.isOneValue()) {
-      return Optional.of(
-          label.hasClasses() ? ReasonCode.SETTING_NEEDS_NUMBER : ReasonCode.SETTING_NEEDS_CLASSES);
-    }
-    return Optional.of(
-        label.hasBoxes() ? ReasonCode.SETTING_NOT_WITH_BOXES : ReasonCode.SETTING_NOT_WITH_TAGS);
+    return labels.test(label) ? Optional.empty() : Optional.of(refusal.apply(label));
   }
 
   public String key() {

@@ -1,8 +1,9 @@
 package io.trainyard.contract.run;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ModelView;
-import io.trainyard.contract.score.ScoreMetric;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,27 +38,19 @@ public final class RunNames {
   }
 
   /**
-   * The next name for a dataset and a model type.
+   * The next name for a dataset and a {@link #kind} of model.
    *
    * @param names the names of all runs
    */
-  public static String next(String dataset, ModelType model, Stream<String> names) {
-    return next(dataset, model, false, names);
-  }
-
-  /** The same, but a model that finds boxes is called a detector. */
-  public static String next(String dataset, ModelType model, boolean boxes, Stream<String> names) {
-    return next(dataset, kind(model, false, boxes), names);
-  }
-
-  /** The same for any {@link #kind}. */
   public static String next(String dataset, String kind, Stream<String> names) {
     return next(shorten(dataset) + "-" + kind, 1, names);
   }
 
   /** The word for a model in names. The model type says little about one with an encoder. */
-  public static String kind(ModelType model, boolean encoder, boolean boxes) {
-    return boxes ? DETECTOR : encoder ? PRETRAINED : model.name().toLowerCase(Locale.ROOT);
+  public static String kind(ModelType model, boolean encoder, LabelKind label) {
+    return label.hasBoxes()
+        ? DETECTOR
+        : encoder ? PRETRAINED : model.name().toLowerCase(Locale.ROOT);
   }
 
   /** The word for a finished model. */
@@ -65,7 +58,7 @@ public final class RunNames {
     return kind(
         model.model(),
         Encoder.of(model.hyperparameters()).isPresent(),
-        model.testScore().metric() == ScoreMetric.MAP50);
+        LabelType.kindOf(model.testScore().metric()));
   }
 
   /** The name for a copy of a run, such as {@code baseline-2}. */
@@ -79,7 +72,7 @@ public final class RunNames {
     Matcher numbered = NUMBERED.matcher(name);
     return isOfSearch(name)
         || (numbered.matches()
-            && Stream.of(kind(model, false, false), PRETRAINED, DETECTOR)
+            && Stream.of(kind(model, false, LabelKind.CLASSES), PRETRAINED, DETECTOR)
                 .anyMatch(kind -> numbered.group(1).endsWith("-" + kind)));
   }
 

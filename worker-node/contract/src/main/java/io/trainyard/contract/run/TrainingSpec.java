@@ -115,7 +115,7 @@ public record TrainingSpec(
 
   @Override
   public String kindInName() {
-    return RunNames.kind(model, encoder().isPresent(), label().hasBoxes());
+    return RunNames.kind(model, encoder().isPresent(), label());
   }
 
   @Override

@@ -73,7 +73,7 @@ public record TrainingWork(
 
   @Override
   public String kindInName() {
-    return RunNames.kind(model, encoder().isPresent(), labelKind().hasBoxes());
+    return RunNames.kind(model, encoder().isPresent(), labelKind());
   }
 
   @Override

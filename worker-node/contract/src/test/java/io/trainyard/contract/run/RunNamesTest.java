@@ -2,6 +2,7 @@ package io.trainyard.contract.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.LabelKind;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -10,13 +11,17 @@ class RunNamesTest {
   void countsTheRunsOfADatasetAndModelType() {
     Stream<String> names = Stream.of("mnist-cnn-9", "mnist-cnn-10", "mnist-mlp-70", "mnist-cnn-b");
 
-    assertThat(RunNames.next("mnist", ModelType.CNN, names)).isEqualTo("mnist-cnn-11");
-    assertThat(RunNames.next("mnist", ModelType.CNN, Stream.empty())).isEqualTo("mnist-cnn-1");
+    assertThat(RunNames.next("mnist", "cnn", names)).isEqualTo("mnist-cnn-11");
+    assertThat(RunNames.next("mnist", "cnn", Stream.empty())).isEqualTo("mnist-cnn-1");
   }
 
   @Test
   void callsAModelOfBoxesADetector() {
-    String name = RunNames.next("fish", ModelType.MLP, true, Stream.of("fish-detector-1"));
+    String name =
+        RunNames.next(
+            "fish",
+            RunNames.kind(ModelType.MLP, true, LabelKind.BOXES),
+            Stream.of("fish-detector-1"));
 
     assertThat(name).isEqualTo("fish-detector-2");
     assertThat(RunNames.isGenerated(name, ModelType.MLP)).isTrue();
@@ -38,6 +43,6 @@ class RunNamesTest {
 
   @Test
   void staysWithinTheLimitOfNames() {
-    assertThat(RunNames.next("x".repeat(80), ModelType.LSTM, Stream.empty())).hasSizeLessThan(80);
+    assertThat(RunNames.next("x".repeat(80), "lstm", Stream.empty())).hasSizeLessThan(80);
   }
 }

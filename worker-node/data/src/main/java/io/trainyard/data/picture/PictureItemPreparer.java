@@ -60,7 +60,11 @@ record PictureItemPreparer(
     if (NpzFile.matches(file)) {
       return NewArrays.read(file, shape, this, sink);
     }
-    List<String> notes = NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink);
+    // A table beside the pictures of a detector lists boxes, so it has no row for each file.
+    List<String> notes =
+        trained.boxLabel() != null
+            ? List.of()
+            : NewFiles.readListed(file, FileKind.PICTURES, scratch, classes, this, sink);
     if (!notes.isEmpty()) {
       return notes;
     }

@@ -73,4 +73,10 @@ public record DetectionKind(PicturePreparation picture) implements ModelKind {
   public KindExport export(ItemShape item, Optional<Embedding> embedding) {
     return new PictureExport(picture, item, embedding);
   }
+
+  /** Large pictures are encoded tile by tile. */
+  @Override
+  public int maxItemSize() {
+    return Integer.MAX_VALUE;
+  }
 }

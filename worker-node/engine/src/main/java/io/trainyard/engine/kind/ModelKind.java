@@ -117,6 +117,11 @@ public interface ModelKind {
     return false;
   }
 
+  /** Limits the memory of a prediction, because an LSTM stores its state after each row. */
+  default int maxItemSize() {
+    return 1_000_000;
+  }
+
   /** Returns the sentence to add if a model type needs items of another shape. */
   default Optional<String> shapeHint() {
     return Optional.empty();

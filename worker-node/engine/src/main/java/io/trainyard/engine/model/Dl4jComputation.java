@@ -19,6 +19,7 @@ import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.Objects;
+import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
 import org.deeplearning4j.nn.conf.layers.BatchNormalization;
 import org.deeplearning4j.nn.conf.layers.LossLayer;
 import org.jspecify.annotations.Nullable;
@@ -68,12 +69,10 @@ final class Dl4jComputation implements Computation {
         norm.setDecay(0);
       } else if (layer.conf().getLayer() instanceof LossLayer last) {
         target.dl4jLoss().ifPresent(last::setLossFn);
+      } else if (layer.conf().getLayer() instanceof BaseOutputLayer last) {
+        target.dl4jLoss().ifPresent(last::setLossFn);
       }
     }
-    target
-        .perItem()
-        .flatMap(Target::dl4jLoss)
-        .ifPresent(loss -> network.outputLayer().setLossFn(loss));
   }
 
   @Override
@@ -111,10 +110,7 @@ final class Dl4jComputation implements Computation {
 
   private void applyClassWeights(float @Nullable [] classWeights) {
     if (classWeights != null && classWeights != appliedClassWeights) {
-      target
-          .perItem()
-          .flatMap(task -> task.weightedLoss(classWeights))
-          .ifPresent(loss -> network.outputLayer().setLossFn(loss));
+      target.weightedLoss(classWeights).ifPresent(loss -> network.outputLayer().setLossFn(loss));
       appliedClassWeights = classWeights;
     }
   }

@@ -83,7 +83,7 @@ public record NetworkLayout(
       int classes,
       @Nullable Preparation preparation,
       Hyperparameters hyperparameters) {
-    if (classes < (LabelKind.of(preparation).isOneClass() ? 2 : 1) || classes > MAX_CLASSES) {
+    if (classes < LabelKind.of(preparation).minClasses() || classes > MAX_CLASSES) {
       throw new UnsupportedShapeException(
           model,
           item,

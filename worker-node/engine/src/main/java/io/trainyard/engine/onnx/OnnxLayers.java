@@ -15,9 +15,6 @@ import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.stream.LongStream;
 import onnx.Onnx.AttributeProto;
-import org.nd4j.linalg.activations.IActivation;
-import org.nd4j.linalg.activations.impl.ActivationIdentity;
-import org.nd4j.linalg.activations.impl.ActivationSoftmax;
 import org.nd4j.shade.protobuf.ByteString;
 import org.nd4j.shade.protobuf.UnsafeByteOperations;
 
@@ -45,13 +42,11 @@ final class OnnxLayers {
       throw new IllegalArgumentException("the network has other parameters than were given");
     }
     String logits = new OnnxLayers(graph, parameters).addAll(layout.description().layers(), items);
-    if (layout.target().perItem().isEmpty()) {
-      return logits;
-    }
-    IActivation activation = layout.itemTarget().outputLayer().getActivationFn();
-    return activation instanceof ActivationIdentity
-        ? logits
-        : graph.apply(activation instanceof ActivationSoftmax ? "Softmax" : "Sigmoid", logits);
+    return layout
+        .target()
+        .onnxActivation()
+        .map(operator -> graph.apply(operator, logits))
+        .orElse(logits);
   }
 
   private String addAll(List<NetworkLayer> layers, String input) {

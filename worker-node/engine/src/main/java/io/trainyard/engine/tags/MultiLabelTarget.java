@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
@@ -59,6 +60,11 @@ public record MultiLabelTarget(int outputSize) implements ItemTarget {
   @Override
   public double baselineLoss() {
     return outputSize * Math.log(2);
+  }
+
+  @Override
+  public Optional<String> onnxActivation() {
+    return Optional.of("Sigmoid");
   }
 
   @Override

@@ -42,6 +42,11 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   }
 
   @Override
+  public Optional<String> onnxActivation() {
+    return Optional.of("Softmax");
+  }
+
+  @Override
   public OutputLayer.Builder outputLayer() {
     return new OutputLayer.Builder(LossFunction.MCXENT)
         .nOut(classCount)

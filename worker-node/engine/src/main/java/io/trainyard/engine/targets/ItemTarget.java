@@ -2,9 +2,7 @@ package io.trainyard.engine.targets;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
-import org.nd4j.linalg.lossfunctions.ILossFunction;
 
 /**
  * A task whose dense output layer gives each item one prediction, which can be scored by itself,
@@ -18,14 +16,6 @@ public interface ItemTarget extends Target {
 
   /** Returns DL4J's output layer with its activation and loss. */
   OutputLayer.Builder outputLayer();
-
-  /** Returns DL4J's loss with a weight for each class, if the task can weigh its classes. */
-  default Optional<ILossFunction> weightedLoss(float[] classWeights) {
-    return Optional.empty();
-  }
-
-  /** Returns the stratum of each item for stratified folds. */
-  int[] strata(int items, IntFunction<double[]> labelOf);
 
   /** Returns whether strata with neighbouring numbers are similar, as the ranks of a number are. */
   default boolean hasOrderedStrata() {

@@ -6,6 +6,7 @@ import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.nd4j.linalg.lossfunctions.ILossFunction;
 
 /**
@@ -85,6 +86,21 @@ public interface Target {
   /** Returns the loss that replaces that of DL4J's last layer, if DL4J lacks the right one. */
   default Optional<ILossFunction> dl4jLoss() {
     return Optional.empty();
+  }
+
+  /** Returns DL4J's loss with a weight for each class, if the task can weigh its classes. */
+  default Optional<ILossFunction> weightedLoss(float[] classWeights) {
+    return Optional.empty();
+  }
+
+  /** Returns the ONNX operator that activates the outputs; empty if they stay as they are. */
+  default Optional<String> onnxActivation() {
+    return Optional.empty();
+  }
+
+  /** Returns the stratum of each item for stratified folds. */
+  default int[] strata(int items, IntFunction<double[]> labelOf) {
+    return new int[items];
   }
 
   /** Returns this target if each item has one prediction that can be scored by itself. */

@@ -85,7 +85,9 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
             .with(HyperparameterCatalog.SCHEDULE, "linear")
             .with(HyperparameterCatalog.WARMUP_EPOCHS, warmupEpochs())
             .with(HyperparameterCatalog.SHIFT, shift());
-    if (!LabelType.of(data.view()).kind().isOneClass()) {
+    if (HyperparameterCatalog.LABEL_SMOOTHING
+        .obstacleWith(LabelType.of(data.view()).kind())
+        .isPresent()) {
       // Without classes, nothing shows whether a mirror image has the same label.
       return recipe;
     }

@@ -135,11 +135,7 @@ public record ImportableDataset(
     require(
         manifest.labels().stream().flatMapToInt(String::codePoints).allMatch(Words::isPrintable),
         "a label has characters that cannot be printed");
-    LabelType label = LabelType.of(manifest);
-    require(
-        label.kind().hasClasses() || manifest.classes() == 1,
-        "it has both classes and a number as its label");
-    require(label.fits(manifest), "its labels do not fit what it predicts");
+    require(LabelType.of(manifest).fits(manifest), "its labels do not fit what it predicts");
     var features = manifest.features();
     require(
         features == null || features.size() == manifest.itemSize(),

@@ -3,9 +3,7 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.NamedBoxes;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.dataset.loading.SplitChunks;
@@ -100,10 +98,7 @@ public final class ItemIndex {
   }
 
   public String label(int position) {
-    String exact = items.label(position);
-    return LabelType.of(items.manifest()).kind().hasBoxes()
-        ? BoxSet.countsOf(NamedBoxes.parse(exact).objects())
-        : exact;
+    return LabelType.of(items.manifest()).shorten(items.label(position));
   }
 
   /** Formats a prediction, which is given as the indices of its class or tags, or a number. */

@@ -17,12 +17,6 @@ import java.util.List;
 
 /** Picks sample items from all parts of a dataset, which may be sorted by class. */
 public final class ItemSampler {
-  private static final int PICTURE_SIDE = 64;
-
-  /** People must be able to judge boxes, so their pictures are larger, and there are fewer. */
-  private static final int SIDE_WITH_BOXES = 256;
-
-  private static final int SAMPLES_WITH_BOXES = 12;
 
   private ItemSampler() {}
 
@@ -38,7 +32,7 @@ public final class ItemSampler {
       items.read(index, bytes);
 
       StoredItem item = new StoredItem(items.itemShape(), bytes.flip(), List.of());
-      samples.add(sample(kind, type, items.labelValues(index), item, side(type)));
+      samples.add(sample(kind, type, items.labelValues(index), item, type.sampleSize().side()));
     }
     return samples;
   }
@@ -58,7 +52,7 @@ public final class ItemSampler {
 
   public static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest)
       throws IOException {
-    return sample(chunk, index, manifest, side(LabelType.of(manifest)));
+    return sample(chunk, index, manifest, LabelType.of(manifest).sampleSize().side());
   }
 
   static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest, int pictureSide)
@@ -74,19 +68,10 @@ public final class ItemSampler {
 
   private static ItemSample sample(
       DataKind kind, LabelType type, double[] label, StoredItem item, int side) throws IOException {
-    ItemSample plain = kind.sample(type.text(label), item, side);
-    if (!type.kind().hasBoxes()) {
-      return plain;
-    }
-    return new ItemSample(
-        plain.label(), plain.png(), null, null, null, null, null, null, null, type.boxesOf(label));
+    return type.annotated(kind.sample(type.text(label), item, side), label);
   }
 
   private static int most(LabelType type) {
-    return type.kind().hasBoxes() ? SAMPLES_WITH_BOXES : DataKind.MAX_SAMPLES;
-  }
-
-  private static int side(LabelType type) {
-    return type.kind().hasBoxes() ? SIDE_WITH_BOXES : PICTURE_SIDE;
+    return Math.min(type.sampleSize().count(), DataKind.MAX_SAMPLES);
   }
 }

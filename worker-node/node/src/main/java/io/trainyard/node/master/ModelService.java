@@ -1,10 +1,10 @@
 package io.trainyard.node.master;
 
-import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.ModelFeature;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.ModelLabelled;
 import io.trainyard.contract.journal.JournalEvent.ModelRemoved;
@@ -140,9 +140,7 @@ public record ModelService(
   @Override
   public synchronized ModelView setThreshold(String model, Threshold threshold) {
     Run run = ModelResolver.ofAllRuns(journal.registry()).runWithModel(model);
-    if (run.training().label().hasBoxes()) {
-      throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
-    }
+    ModelFeature.STORED_THRESHOLD.require(run.training().label());
     if (resultOf(run).confusion().size() != 2) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST, "threshold", "Only a model of two classes has a threshold.");

@@ -4,7 +4,6 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.FigureColumn;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
-import io.trainyard.node.report.label.LabelPresenter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,10 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the test items.
  */
 record ClassSection(
-    LabelPresenter label,
-    List<ClassFigures> all,
-    List<List<Integer>> confusion,
-    boolean ofVerdict) {
+    LabelWords label, List<ClassFigures> all, List<List<Integer>> confusion, boolean ofVerdict) {
   /** More columns do not fit on a page. */
   private static final int MAX_CLASSES_IN_MATRIX = 20;
 

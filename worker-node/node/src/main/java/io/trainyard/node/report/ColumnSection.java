@@ -1,11 +1,10 @@
 package io.trainyard.node.report;
 
 import io.trainyard.contract.score.ColumnImportance;
-import io.trainyard.node.report.label.LabelPresenter;
 import java.util.List;
 
 /** The permutation importance of a table's columns, the most important one first. */
-record ColumnSection(List<ColumnImportance> all, LabelPresenter label) {
+record ColumnSection(List<ColumnImportance> all, LabelWords label) {
   private static final int MAX_COLUMNS = 15;
 
   int total() {

@@ -3,7 +3,6 @@ package io.trainyard.node.report;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.report.Plot.Ink;
 import io.trainyard.node.report.Plot.Point;
-import io.trainyard.node.report.label.LabelPresenter;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
@@ -24,7 +23,7 @@ record LearningSection(ReportContent content) {
 
   /** Returns null for a forecast, because the error of its network alone is not the verdict's. */
   @Nullable Plot scores() {
-    LabelPresenter label = content.label();
+    LabelWords label = content.label();
     List<Point> scores = curve(label::scoreAfter);
     if (content.isForecast() || scores.isEmpty()) {
       return null;

@@ -9,8 +9,6 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.node.report.label.LabelPresenter;
-import io.trainyard.node.report.label.LabelPresenters;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +62,7 @@ record ReportContent(
     return LabelType.kindOf(run.scoreMetric());
   }
 
-  LabelPresenter label() {
-    return LabelPresenters.of(kind());
+  LabelWords label() {
+    return LabelWords.of(kind());
   }
 }

@@ -7,7 +7,6 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.RoundedEstimate;
-import io.trainyard.node.report.label.LabelPresenter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record VerdictSection(ReportContent content) {
   record Advice(String text, boolean linksToMistakes, @Nullable String command) {}
 
-  record Score(Estimate estimate, LabelPresenter label) {
+  record Score(Estimate estimate, LabelWords label) {
     boolean holds() {
       return estimate.holds();
     }

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.task.BackgroundTask;
 import java.util.List;
 import java.util.Objects;
@@ -29,8 +30,6 @@ final class ResultViewModel {
 
   /** A model without a threshold predicts the more probable class. */
   static final double NO_THRESHOLD = 0.5;
-
-  private static final int WORST_PICTURES = 24;
 
   private final PageContext context;
   private final ReadOnlyObjectWrapper<Optional<Assessment>> assessment =
@@ -119,8 +118,7 @@ final class ResultViewModel {
 
   private Loaded fetch(RunView of) {
     try {
-      // The mistakes of other models are loaded page by page, as items of their dataset.
-      int mistakes = LabelType.kindOf(of.scoreMetric()).hasBoxes() ? WORST_PICTURES : 0;
+      int mistakes = LabelPresenters.of(LabelType.kindOf(of.scoreMetric())).mistakesInAssessment();
       Assessment found = context.client().models().assessment(of.runId(), mistakes, 0);
       Double stored =
           found.curve() == null ? null : context.client().models().find(of.runId()).threshold();

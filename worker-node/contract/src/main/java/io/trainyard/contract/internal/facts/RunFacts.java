@@ -129,17 +129,13 @@ public record RunFacts(
     }
     Estimate estimate = run.result() == null ? null : run.result().estimate();
     boolean forecast = estimate != null && estimate.span() != null;
+    LabelType label = LabelType.of(dataset);
     return present(
         name,
         id,
         fact("source", dataset.source()),
         fact(forecast ? "examples" : "items", splits(dataset)),
-        LabelType.of(dataset).kind().hasClasses()
-            ? fact(
-                run.training().labelKind().isList() ? "tags" : "classes",
-                dataset.classes(),
-                String::valueOf)
-            : fact("number", String.join(", ", dataset.labels())));
+        fact(label.kind().word(), label.summary()));
   }
 
   private List<Fact> ofModel(TrainingSentences training) {

@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.label;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.detection.BoxLabel;
@@ -33,20 +34,29 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   }
 
   @Override
-  public boolean canBeExplained() {
-    return false;
-  }
-
-  @Override
   public IntStream classesOf(double[] label) {
     return PictureBoxes.ofLabel(label).boxes().stream().mapToInt(ClassBox::classIndex);
   }
 
   @Override
-  public List<ObjectBox> boxesOf(double[] label) {
-    return PictureBoxes.ofLabel(label).boxes().stream()
-        .map(box -> ObjectBox.of(names.get(box.classIndex()), null, box.bounds()))
-        .toList();
+  public ItemSample annotated(ItemSample sample, double[] label) {
+    List<ObjectBox> boxes =
+        PictureBoxes.ofLabel(label).boxes().stream()
+            .map(box -> ObjectBox.of(names.get(box.classIndex()), null, box.bounds()))
+            .toList();
+    return new ItemSample(
+        sample.label(), sample.png(), null, null, null, null, null, null, null, boxes);
+  }
+
+  /** People must be able to judge small boxes, so there are fewer pictures, and larger ones. */
+  @Override
+  public SampleSize sampleSize() {
+    return new SampleSize(12, 256, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public String shorten(String exactText) {
+    return countsOf(NamedBoxes.parse(exactText).objects());
   }
 
   @Override

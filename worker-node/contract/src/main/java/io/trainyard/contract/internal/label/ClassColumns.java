@@ -11,16 +11,10 @@ import java.util.List;
 public final class ClassColumns {
   private ClassColumns() {}
 
-  /** Returns the names of the columns; none unless the label has two classes. */
-  public static List<String> names(LabelType label) {
-    return label.kind().isOneClass() && label.names().size() == 2
-        ? label.names().stream().map(PredictedTags.COLUMN_PREFIX::concat).toList()
-        : List.of();
-  }
-
   /** Returns the names for a prediction that was asked for at least its three best classes. */
   public static List<String> names(List<ClassProbability> ranked) {
-    return names(new OneClass(PredictedTags.inOrder(ranked).map(ClassProbability::label).toList()));
+    return new OneClass(PredictedTags.inOrder(ranked).map(ClassProbability::label).toList())
+        .probabilityColumns();
   }
 
   /** Takes one or both classes of a prediction, or none for an item without an answer. */

@@ -3,13 +3,15 @@ package io.trainyard.contract.internal.label;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.detection.BoxLabel;
-import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.score.ScoreMetric;
@@ -21,6 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** What a dataset or model predicts, and how its labels and answers are written. Immutable. */
 public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
+  /**
+   * Limits the samples of a dataset. Sides are those of pictures, in pixels.
+   *
+   * @param side for the samples that Trainyard picks
+   * @param sideOfFew for a few items that a client asks for
+   */
+  record SampleSize(int count, int side, int sideOfFew) {}
+
   /** Data without a preparation has classes. The only name of a number is that of its column. */
   static LabelType of(@Nullable Preparation preparation, List<String> names) {
     return of(
@@ -84,11 +94,6 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
 
   LabelKind kind();
 
-  /** Whether hiding a part of an item shows what an answer depends on. */
-  default boolean canBeExplained() {
-    return true;
-  }
-
   /** The unit of a label that is measured, and its range; empty if it has classes. */
   default Optional<NumberLabel> numberScale() {
     return Optional.empty();
@@ -102,9 +107,18 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
   /** The classes that an item with these values counts for, each as often as it occurs. */
   IntStream classesOf(double[] label);
 
-  /** The boxes to draw into the picture of an item. */
-  default List<ObjectBox> boxesOf(double[] label) {
-    return List.of();
+  /** Adds to a sample what is drawn into its picture. */
+  default ItemSample annotated(ItemSample sample, double[] label) {
+    return sample;
+  }
+
+  default SampleSize sampleSize() {
+    return new SampleSize(Integer.MAX_VALUE, 64, SampleList.ASKED_PICTURE_SIDE);
+  }
+
+  /** Whether a cell of a table is a label, and does not mean that the label is missing. */
+  default boolean isLabel(String cell) {
+    return !GapWords.isNoLabel(cell, names());
   }
 
   /** Whether a manifest from another cluster stores its labels as this kind needs them. */
@@ -143,4 +157,19 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
 
   /** The columns of an answer in CSV that has up to so many classes. */
   List<String> answerColumns(int top);
+
+  /** The columns that end a saved answer, with the probability of each of two classes. */
+  default List<String> probabilityColumns() {
+    return List.of();
+  }
+
+  /** Shortens an {@link #exactText} for a list of items. */
+  default String shorten(String exactText) {
+    return exactText;
+  }
+
+  /** The number of classes or tags, or the name of a number, for the facts of a run. */
+  default String summary() {
+    return Integer.toString(names().size());
+  }
 }

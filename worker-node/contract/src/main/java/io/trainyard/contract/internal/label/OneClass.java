@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.label;
 
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.model.PredictedTags;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,5 +35,12 @@ public record OneClass(List<String> names) implements LabelType {
         .mapToObj(rank -> rank == 1 ? "" : Integer.toString(rank))
         .flatMap(rank -> Stream.of("prediction" + rank, "probability" + rank))
         .toList();
+  }
+
+  @Override
+  public List<String> probabilityColumns() {
+    return names.size() == 2
+        ? names.stream().map(PredictedTags.COLUMN_PREFIX::concat).toList()
+        : List.of();
   }
 }

@@ -37,7 +37,7 @@ public record OneNumber(String column, NumberLabel scale) implements LabelType {
   /** Older datasets store levels in place of floats. */
   @Override
   public boolean fits(DatasetManifest manifest) {
-    return Objects.requireNonNullElse(manifest.labelFloats(), 1) == 1;
+    return manifest.classes() == 1 && Objects.requireNonNullElse(manifest.labelFloats(), 1) == 1;
   }
 
   @Override
@@ -63,5 +63,10 @@ public record OneNumber(String column, NumberLabel scale) implements LabelType {
   @Override
   public List<String> answerColumns(int top) {
     return PredictedNumber.COLUMNS;
+  }
+
+  @Override
+  public String summary() {
+    return column;
   }
 }

@@ -47,4 +47,10 @@ public record TagSet(List<String> names, TagLabel source) implements LabelType {
   public List<String> answerColumns(int top) {
     return PredictedTags.columns(names.stream());
   }
+
+  /** An empty cell is an item without tags. */
+  @Override
+  public boolean isLabel(String cell) {
+    return true;
+  }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.score.ClassFigures;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,15 @@ public enum FigureColumn {
 
   public String title() {
     return title;
+  }
+
+  /** The columns for the classes of a label. The first one counts them. */
+  public static List<FigureColumn> of(LabelKind label) {
+    return switch (label) {
+      case CLASSES, NUMBER -> List.of(ITEMS, PRECISION, RECALL);
+      case TAGS -> List.of(ITEMS, PRECISION, RECALL, CONFIDENCE, THRESHOLD);
+      case BOXES -> List.of(OBJECTS, PRECISION, RECALL, AP50);
+    };
   }
 
   public record Row(String name, List<String> cells) {}

@@ -1,7 +1,9 @@
 package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -9,7 +11,6 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchView;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,17 +28,18 @@ public record ModelNames(Sentences sentences) {
     }
     TrainingWork training = run.training();
     String encoder = encoderOf(training.hyperparameters());
-    return training.labelKind().hasBoxes()
-        ? detector(encoder)
-        : of(training.model(), encoder, training.hasAdapters(), training.hasTrees());
+    return of(
+        training.labelKind(),
+        training.model(),
+        encoder,
+        training.hasAdapters(),
+        training.hasTrees());
   }
 
   public String of(ModelView model) {
     Hyperparameters settings = model.hyperparameters();
-    if (Estimate.shareOf(model.estimate()) == ScoreMetric.MAP50) {
-      return detector(encoderOf(settings));
-    }
-    return of(model.model(), encoderOf(settings), settings.fineTunes(), settings.trees());
+    LabelKind label = LabelType.kindOf(Estimate.shareOf(model.estimate()));
+    return of(label, model.model(), encoderOf(settings), settings.fineTunes(), settings.trees());
   }
 
   public String of(SearchView search) {
@@ -45,22 +47,27 @@ public record ModelNames(Sentences sentences) {
         && search.space().containsKey(HyperparameterCatalog.ENCODER.key())) {
       return sentences.get("model.pretrained");
     }
-    return search.labelKind().hasBoxes()
-        ? detector(search.encoder())
-        : of(search.model(), search.encoder(), false, false);
+    return of(search.labelKind(), search.model(), search.encoder(), false, false);
   }
 
-  /** Names a model that finds objects, whose model type says nothing about its network. */
-  public String detector(@Nullable String encoder) {
-    return sentences.get(
-        "model.detector",
-        Words.safe(Objects.requireNonNullElse(encoder, Encoder.DINOV2_SMALL.key())));
-  }
-
-  public String of(ModelType type, @Nullable String encoder, boolean adapters, boolean trees) {
+  /** A model that finds objects is called a detector, because its model type says nothing. */
+  public String of(
+      LabelKind label, ModelType type, @Nullable String encoder, boolean adapters, boolean trees) {
+    if (label.hasBoxes()) {
+      return sentences.get(
+          "model.detector",
+          Words.safe(Objects.requireNonNullElse(encoder, Encoder.DINOV2_SMALL.key())));
+    }
     String name = encoder == null ? type.name() : Words.safe(encoder);
     name = adapters ? sentences.get("model.withAdapters", name) : name;
     return trees ? sentences.get("model.withTrees", name) : name;
+  }
+
+  /** Names only the model type, for a list of settings that shows the encoder by itself. */
+  public String typeOf(RunView run) {
+    return run.asTraining().filter(training -> training.labelKind().hasBoxes()).isPresent()
+        ? of(run)
+        : run.work().modelName();
   }
 
   /** The size of the model of a run that has succeeded, as it is exported. */

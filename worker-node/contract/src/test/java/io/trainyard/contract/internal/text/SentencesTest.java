@@ -3,11 +3,11 @@ package io.trainyard.contract.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.internal.label.ModelFeature;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.score.FindingCode;
@@ -54,9 +54,11 @@ class SentencesTest {
     assertKeysAre(
         "reason.",
         Stream.concat(
-            Stream.<Enum<?>[]>of(ReasonCode.values(), Denial.values(), DetectorRefusal.values())
-                .flatMap(Stream::of)
-                .map(Enum::name),
+            Stream.concat(
+                Stream.<Enum<?>[]>of(ReasonCode.values(), Denial.values())
+                    .flatMap(Stream::of)
+                    .map(Enum::name),
+                Stream.of(ModelFeature.values()).map(ModelFeature::refusalCode)),
             Stream.of(
                     Stream.of(BoxRefusal.values()).map(BoxRefusal::code),
                     Stream.of(SettingNote.values()).map(SettingNote::code),

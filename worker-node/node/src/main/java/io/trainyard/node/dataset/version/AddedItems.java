@@ -131,8 +131,7 @@ final class AddedItems implements Closeable {
     for (Added item : all) {
       Set<String> known = Objects.requireNonNull(labels.get(item.hash()));
       boolean former =
-          stored.contains(item.hash())
-              && !classes.containsAll(new LabelTexts(manifest).classes(item.label()));
+          stored.contains(item.hash()) && !classes.containsAll(plan.texts().classes(item.label()));
       if (known.contains(item.label())) {
         copies++;
       } else if (former || settled.contains(item.hash()) || !(rows || known.isEmpty())) {

@@ -6,13 +6,12 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.Addition;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.text.GapWords;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ItemContent;
@@ -239,10 +238,7 @@ final class AdditionReader {
         return;
       }
       String label = one.label() == null ? labelIn(cells) : one.label();
-      if (one.item() == null
-          && (label == null
-              || (GapWords.isNoLabel(label, manifest.labels())
-                  && !LabelKind.of(preparation).isList()))) {
+      if (one.item() == null && (label == null || !LabelType.of(manifest).isLabel(label))) {
         unlabelled++;
         return;
       }

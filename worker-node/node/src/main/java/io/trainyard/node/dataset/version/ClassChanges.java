@@ -3,8 +3,6 @@ package io.trainyard.node.dataset.version;
 import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.table.cell.WordIndex;
 import java.util.ArrayList;
@@ -36,25 +34,16 @@ final class ClassChanges {
     this.base = base.labels();
     this.between = between;
     this.requested = requested;
-    if (!requested.isEmpty() && !LabelType.of(base).kind().hasClasses()) {
-      throw invalid("classes", "The label of this dataset is a number, so it has no classes.");
-    }
     requested.forEach((old, name) -> rename(old, name.strip(), parent));
     parent.labels().stream().map(this::renamed).distinct().forEach(names::add);
     this.spellings = WordIndex.of(names);
   }
 
   private void rename(String old, String name, DatasetManifest parent) {
+    LabelTexts.of(parent).checkName(old, name);
     if (!base.contains(old)) {
       throw invalid(
           "classes", "There is no class \"%s\"; the classes are %s.", old, String.join(", ", base));
-    }
-    if (!ClassNumbering.isValidName(name)
-        || (LabelType.of(parent).kind().isList() && name.contains(TagLabel.JOINER))) {
-      throw invalid(
-          "classes",
-          "The new name of \"%s\" must have 1 to 80 printable characters, and a tag no |.",
-          old);
     }
     String target = isKept(name) ? carried(name) : name;
     if (old.equals(name) || carried(old).equals(target)) {

@@ -1,9 +1,6 @@
 package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.FoldBasis;
-import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.internal.label.NamedBoxes;
-import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.DataChanges;
@@ -39,7 +36,7 @@ public final class OriginalLabels {
     List<VersionChain> chain = now.newestFirst().toList();
     this.now = now;
     this.oldest = new StoredItems(chain.get(chain.size() - 1).manifest(), now.blobs());
-    this.texts = new LabelTexts(now.manifest());
+    this.texts = LabelTexts.of(now.manifest());
     now.manifest().labels().forEach(name -> indices.put(name, indices.size()));
     oldest.manifest().labels().forEach(name -> names.put(name, name));
     for (int step = chain.size() - 2; step >= 0; step--) {
@@ -92,22 +89,8 @@ public final class OriginalLabels {
     if (position < 0 || oldest.history().confirmedAt(position)) {
       return Optional.of(UNKNOWN);
     }
-    String label = oldest.label(position);
-    if (texts.kind().hasBoxes()) {
-      PictureBoxes boxes =
-          NamedBoxes.parse(label).numbered(name -> indices.getOrDefault(names.get(name), -1));
-      return Optional.of(
-          boxes.toLabel(PictureBoxes.valuesFor(boxes.boxes().size() + boxes.crowds().size())));
-    }
-    if (texts.kind().hasClasses()) {
-      List<String> kept =
-          texts.classes(label).stream().map(names::get).filter(Objects::nonNull).toList();
-      if (kept.isEmpty() && texts.kind().isOneClass()) {
-        return Optional.empty();
-      }
-      label = String.join(TagLabel.JOINER, kept);
-    }
-    return Optional.of(texts.values(label, indices));
+    return texts.values(
+        oldest.label(position), name -> indices.getOrDefault(names.get(name), -1), indices.size());
   }
 
   private static Split splitOf(int id, FoldBasis basis) {

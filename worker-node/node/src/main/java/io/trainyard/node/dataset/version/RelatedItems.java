@@ -1,7 +1,6 @@
 package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -112,11 +111,7 @@ record RelatedItems(VersionPlan plan, AddedItems added) {
 
   /** Copies share their class or tags, whereas boxes and numbers may differ. */
   private String classOf(int at) {
-    LabelKind kind = LabelKind.of(plan.parent().manifest().preparation());
-    if (!kind.hasClasses() || kind.hasBoxes()) {
-      return "";
-    }
-    return at < stored() ? plan.label(at) : addedAt(at).label();
+    return plan.texts().sharedByCopies(at < stored() ? plan.label(at) : addedAt(at).label());
   }
 
   private ByteBuffer content(int at) throws IOException {

@@ -1,17 +1,12 @@
 package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.internal.label.BoxRefusal;
-import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.NamedBoxes;
-import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
-import io.trainyard.data.table.StagedNumberLabels;
 import io.trainyard.node.dataset.version.AddedItems.Added;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +44,7 @@ final class VersionLayout implements IndexedItems {
     this.plan = plan;
     this.added = added;
     this.before = plan.parent().manifest();
-    this.texts = new LabelTexts(before);
+    this.texts = plan.texts();
     Stream.of(Split.values()).forEach(split -> splits.put(split, arrange(split)));
     this.sources = splits.values().stream().flatMapToInt(Arrays::stream).toArray();
     plan.classes().names().forEach(name -> classItems.put(name, 0L));
@@ -59,29 +53,11 @@ final class VersionLayout implements IndexedItems {
     }
     classItems.values().removeIf(items -> items == 0);
     classItems.keySet().forEach(name -> indices.put(name, indices.size()));
-    if (texts.kind().hasBoxes()
-        && IntStream.range(0, size(Split.TRAINING)).allMatch(at -> boxes(at).boxes().isEmpty())) {
-      throw BoxRefusal.NONE_TO_TRAIN.of();
-    }
-    if (classes() < (texts.kind().isOneClass() ? 2 : 1)) {
+    this.codec = texts.codec(LabelCodec.of(before), this);
+    if (classes() < LabelKind.of(before.preparation()).minClasses()) {
       throw VersionErrors.refused(
           "These changes leave too few classes to learn from. Keep at least two.");
     }
-    LabelCodec old = LabelCodec.of(before).withClasses(classes());
-    this.codec = texts.kind().hasBoxes() ? new LabelCodec.Floats(valuesForBoxes()) : old;
-  }
-
-  /** Labels grow if a picture needs it. They never shrink, because that changes all chunks. */
-  private int valuesForBoxes() {
-    return IntStream.range(0, sources.length)
-        .mapToObj(this::boxes)
-        .mapToInt(label -> PictureBoxes.valuesFor(label.boxes().size() + label.crowds().size()))
-        .reduce(LabelCodec.of(before).values(), Math::max);
-  }
-
-  /** A class that has only crowds left is gone, and so are they. */
-  private PictureBoxes boxes(long position) {
-    return NamedBoxes.parse(labelText(position)).numbered(name -> indices.getOrDefault(name, -1));
   }
 
   /**
@@ -128,14 +104,7 @@ final class VersionLayout implements IndexedItems {
   /** Returns the parent's preparation, with a scale that covers the labels. Adds its warnings. */
   @Nullable Preparation preparation(List<String> warnings) {
     Preparation old = before.preparation();
-    NumberLabel scale = LabelType.of(before).numberScale().orElse(null);
-    if (old == null || scale == null) {
-      return old;
-    }
-    double[] values = LongStream.range(0, items()).mapToDouble(at -> labelValues(at)[0]).toArray();
-    return old.withNumberLabel(
-        StagedNumberLabels.refit(
-            before.labels().get(0), scale, values, size(Split.TRAINING), warnings));
+    return old == null ? null : texts.preparation(old, this, warnings);
   }
 
   /** Returns the number of items of each class, in the order of the classes. */
@@ -155,7 +124,7 @@ final class VersionLayout implements IndexedItems {
     return number < 0 ? Optional.empty() : Optional.of(added.all().get(number));
   }
 
-  private String labelText(long position) {
+  String labelText(long position) {
     return addedAt(position).map(Added::label).orElseGet(() -> plan.label(sources[(int) position]));
   }
 
@@ -196,8 +165,13 @@ final class VersionLayout implements IndexedItems {
 
   @Override
   public double[] labelValues(long position) {
-    return texts.kind().hasBoxes()
-        ? boxes(position).toLabel(codec.values())
-        : texts.values(labelText(position), indices);
+    return Arrays.copyOf(unpaddedValues(position), codec.values());
+  }
+
+  /** A class of which only crowds are left has no index, so these crowds are dropped. */
+  double[] unpaddedValues(long position) {
+    return texts
+        .values(labelText(position), name -> indices.getOrDefault(name, -1), classes())
+        .orElseThrow();
   }
 }

@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.dataset.VersionRequest;
-import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.node.dataset.DatasetDetails;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.NoteCodes;
@@ -77,10 +76,7 @@ public record VersionMaker(
     VersionPlan plan = plan(chain, request);
     try (AddedItems added = new AddedItems(plan, scratch)) {
       List<String> notes =
-          new ArrayList<>(
-              LabelType.of(plan.parent().manifest()).kind().hasBoxes()
-                  ? new BoxAdditions(plan, added).read(request.additions(), files, scratch)
-                  : new AdditionReader(plan, added).read(request.additions(), files, scratch));
+          new ArrayList<>(plan.texts().add(plan, added, request.additions(), files, scratch));
       added.dropCopies(() -> leftOut(plan));
       String note =
           request.note() == null || request.note().isBlank()

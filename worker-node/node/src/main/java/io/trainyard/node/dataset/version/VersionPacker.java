@@ -18,9 +18,8 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
 import io.trainyard.engine.model.ModelLabels;
-import io.trainyard.engine.targets.ItemTarget;
+import io.trainyard.engine.targets.Target;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
-import io.trainyard.node.dataset.DatasetPublisher;
 import io.trainyard.node.dataset.ItemMetadata;
 import io.trainyard.node.dataset.ParallelChunkWriter;
 import io.trainyard.node.dataset.SplitPacker;
@@ -36,7 +35,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -96,13 +94,9 @@ record VersionPacker(
 
   /** Numbers the groups of the added items label by label, so that each fold gets its share. */
   private int[] turns() {
-    Comparator<Added> byLabel =
-        LabelType.of(plan.parent().manifest()).kind().hasClasses()
-            ? Comparator.comparing(Added::label)
-            : Comparator.comparingDouble(item -> Double.parseDouble(item.label()));
     Map<String, Integer> turns = new HashMap<>();
     added.all().stream()
-        .sorted(byLabel)
+        .sorted(Comparator.comparing(Added::label, plan.texts().order()))
         .forEach(item -> turns.putIfAbsent(item.group(), turns.size()));
     return added.all().stream()
         .mapToInt(item -> Objects.requireNonNull(turns.get(item.group())))
@@ -174,11 +168,9 @@ record VersionPacker(
     if (column < 0 || column >= origin.cells().size()) {
       return origin;
     }
-    LabelType type = LabelType.of(plan.parent().manifest());
+
     List<String> cells = new ArrayList<>(origin.cells());
-    cells.set(
-        column,
-        type.numberScale().map(scale -> scale.textOf(Double.parseDouble(label))).orElse(label));
+    cells.set(column, plan.texts().cell(label));
     return new ItemOrigin(origin.file(), origin.line(), cells);
   }
 
@@ -200,24 +192,17 @@ record VersionPacker(
 
   private FoldBasis basis() {
     DatasetManifest first = plan.parent().manifest();
-    LabelTexts texts = new LabelTexts(first);
+
     Map<String, Integer> indices = new HashMap<>();
     first.labels().forEach(name -> indices.put(name, indices.size()));
-    IntFunction<double[]> labels = at -> texts.values(plan.parent().label(at), indices);
-    Optional<ItemTarget> target =
-        ModelLabels.target(LabelType.of(first), layout.itemShape(), 0, Sums.TYPICAL).perItem();
-    // A detector has no folds, and so no strata.
-    int count = plan.parent().count();
-    int[] strata = target.map(own -> own.strata(count, labels)).orElseGet(() -> new int[count]);
-    if (texts.kind().isList()
-        && DatasetPublisher.foldsLearnAll(
-                first.preparation(), first.testDrawn() != null, first.items(), first.classes())
-            == null) {
-      // Which tag is the rarest depends on the items that the folds share.
-      int[] pooled =
-          target.orElseThrow().strata((int) (first.items() - first.test().items()), labels);
-      System.arraycopy(pooled, 0, strata, 0, pooled.length);
-    }
+    IntFunction<double[]> labels =
+        at ->
+            plan.texts()
+                .values(
+                    plan.parent().label(at), name -> indices.getOrDefault(name, -1), indices.size())
+                .orElseThrow();
+    Target target = ModelLabels.target(LabelType.of(first), layout.itemShape(), 0, Sums.TYPICAL);
+    int[] strata = plan.texts().strata(target, plan.parent().count(), labels);
     return new FoldBasis(
         (int) first.training().items(),
         (int) first.validation().items(),

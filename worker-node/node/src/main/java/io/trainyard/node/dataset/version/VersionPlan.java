@@ -4,7 +4,6 @@ import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.Correction;
 import io.trainyard.contract.dataset.VersionChanges;
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.node.dataset.StoredItems;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class VersionPlan {
     this.base = base;
     this.parent = parent;
     this.classes = classes;
-    this.texts = new LabelTexts(parent.manifest());
+    this.texts = LabelTexts.of(parent.manifest());
     List<String> conflicts = new ArrayList<>(classes.conflicts());
     wishes(corrections)
         .forEach(
@@ -77,12 +76,9 @@ final class VersionPlan {
 
   private Optional<String> wish(Correction one, int position) {
     String name = CorrectedItems.name(one);
-    if (texts.kind().hasBoxes() && !one.action().equals(Correction.LEAVE_OUT)) {
-      throw BoxRefusal.LABEL.of();
-    }
     return switch (one.action()) {
       case Correction.LEAVE_OUT -> Optional.empty();
-      case Correction.CONFIRM -> Optional.of(texts.renamed(carried(position), classes::renamed));
+      case Correction.CONFIRM -> Optional.of(texts.confirmed(carried(position), classes::renamed));
       case Correction.LABEL -> Optional.of(given(one.label(), name));
       default ->
           throw invalid(
@@ -169,6 +165,10 @@ final class VersionPlan {
 
   StoredItems parent() {
     return parent;
+  }
+
+  LabelTexts texts() {
+    return texts;
   }
 
   ClassChanges classes() {

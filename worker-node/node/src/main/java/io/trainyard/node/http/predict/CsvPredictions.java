@@ -53,7 +53,7 @@ final class CsvPredictions implements PredictionReceiver {
       header.add(unused(Remarks.UNFAMILIAR, header));
       header.add(unused(Remarks.NOTES, header));
     }
-    ofClasses = probabilities ? ClassColumns.names(label) : List.of();
+    ofClasses = probabilities ? label.probabilityColumns() : List.of();
     ofClasses.forEach(name -> header.add(unused(name, header)));
     out.write(Csv.lineWithoutFormulas(header).getBytes(StandardCharsets.UTF_8));
   }

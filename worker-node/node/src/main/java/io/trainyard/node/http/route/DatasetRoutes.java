@@ -73,14 +73,15 @@ public record DatasetRoutes(Datasets datasets) {
           "Give item 1 to " + SampleList.MAX_ASKED + " times, each a whole number from 0.");
     }
     // Small objects show only at the size of the item, but many such pictures would fill the heap.
-    boolean boxes =
+    int side =
         items.size() <= MAX_FULL_SIZE_ITEMS
-            && LabelType.of(datasets.find(ref(request))).kind().hasBoxes();
+            ? LabelType.of(datasets.find(ref(request))).sampleSize().sideOfFew()
+            : SampleList.ASKED_PICTURE_SIDE;
     return datasets.items(
         ref(request),
         split.orElse(Split.TRAINING),
         items.stream().map(Long::valueOf).toList(),
-        boxes ? Integer.MAX_VALUE : SampleList.ASKED_PICTURE_SIDE);
+        side);
   }
 
   private StoreAnswer storeMnist(RouteRequest request) {

@@ -1,10 +1,12 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.data.kind.ItemSink.LabelColumn;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.novelty.NoveltyDetector;
@@ -69,6 +71,16 @@ final class Answers {
         item.notes(judgement != null && judgement.unfamiliar()),
         parts.tags(),
         parts.objects());
+  }
+
+  /** Returns what compares the answers with the labels of a table; null if no cell can hold one. */
+  static @Nullable Agreement agreement(ModelProvenance model, LabelColumn column) {
+    LabelType label = model.label();
+    return switch (label.kind()) {
+      case CLASSES, NUMBER -> new ClassAgreement(model.labels(), column);
+      case TAGS -> new TagAgreement(label.names(), label.separator(), column);
+      case BOXES -> null;
+    };
   }
 
   private static Parts ofTags(ModelProvenance model, float[] answer) {

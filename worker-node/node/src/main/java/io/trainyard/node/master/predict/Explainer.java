@@ -3,10 +3,11 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.TextColumn;
-import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.ModelFeature;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.DataKinds;
@@ -64,9 +65,8 @@ final class Explainer {
       @Nullable String label,
       int wantedStep)
       throws IOException {
-    if (!model.provenance().label().canBeExplained()) {
-      throw DetectorRefusal.DETECTOR_WITHOUT_HEAT_MAP.exception();
-    }
+    LabelType type = model.provenance().label();
+    ModelFeature.HEAT_MAP.require(type.kind());
     double gigaflops = gigaflops(model, item.content());
     Occlusion occlusion = occlusion(model.provenance(), item.content(), gigaflops);
     int ofStep =
@@ -88,9 +88,7 @@ final class Explainer {
             .max(Comparator.comparingDouble(part -> Math.abs(effects[part])))
             .orElse(-1);
     return new Explanation(
-        model.provenance().label().kind().hasClasses()
-            ? model.provenance().labels().get(evidence.output())
-            : null,
+        type.names().stream().skip(evidence.output()).findFirst().orElse(null),
         evidence.value(whole),
         evidence.value(outputs.get(1 + strongest)),
         Evidence.isFlat(effects),

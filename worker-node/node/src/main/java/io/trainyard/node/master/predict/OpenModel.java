@@ -36,10 +36,6 @@ record OpenModel(
         .map(frozen -> adapters == null ? frozen : new AdaptedEmbedding(frozen, adapters));
   }
 
-  boolean detectsObjects() {
-    return provenance.label().kind().hasBoxes();
-  }
-
   /** Returns null if the more probable class wins. */
   @Nullable Double threshold() {
     return provenance.classes() == 2 ? file.run().annotations().threshold() : null;

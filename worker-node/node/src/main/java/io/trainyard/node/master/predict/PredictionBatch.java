@@ -4,7 +4,6 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.ItemSink;
@@ -66,20 +65,13 @@ final class PredictionBatch implements ItemSink {
 
   @Override
   public void begin(List<String> columns, @Nullable LabelColumn column) throws IOException {
-    LabelType label = model.provenance().label();
-    if (column != null && !model.detectsObjects()) {
-      agreement =
-          label.kind().isList()
-              ? new TagAgreement(label.names(), label.separator(), column)
-              : new ClassAgreement(model.provenance().labels(), column);
-    }
-    receiver.begin(columns, label);
+    agreement = column == null ? null : Answers.agreement(model.provenance(), column);
+    receiver.begin(columns, model.provenance().label());
   }
 
-  /** A table beside the pictures of a detector lists boxes, so it has no row for each file. */
   @Override
   public boolean takesListings() {
-    return !model.detectsObjects();
+    return true;
   }
 
   @Override

@@ -1,12 +1,11 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.ModelFeature;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
@@ -49,12 +48,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PredictionService implements Predictor {
   private static final double NANOS_PER_MILLI = 1e6;
-
-  /**
-   * The most numbers in one item. It limits the memory of an LSTM, which stores its state after
-   * each row.
-   */
-  private static final int MAX_ITEM_SIZE = 1_000_000;
 
   private final Supplier<RunRegistry> registry;
   private final StoredNetworks networks;
@@ -129,7 +122,7 @@ public final class PredictionService implements Predictor {
     OpenModel open = open(model);
     ModelProvenance trained = open.provenance();
     Embedding embedding = trained.embedding().orElse(null);
-    if (embedding == null || open.detectsObjects() || !trained.kind().showsNearestItems()) {
+    if (embedding == null || !trained.kind().showsNearestItems()) {
       return new SimilarPictures(trained.datasetId(), List.of());
     }
     DatasetManifest manifest = manifests.apply(trained.datasetId());
@@ -165,8 +158,7 @@ public final class PredictionService implements Predictor {
   public LayerImages filters(String model) {
     OpenModel open = open(model);
     ModelProvenance trained = open.provenance();
-    return !open.detectsObjects()
-            && trained.kind().offers(Encoder.Input.PICTURES, trained.layout().itemShape())
+    return trained.kind().offers(Encoder.Input.PICTURES, trained.layout().itemShape())
         ? networks.use(
             open, loaded -> new FilterImages(trained.layout(), loaded.firstParameters()).images())
         : new LayerImages(List.of());
@@ -190,16 +182,7 @@ public final class PredictionService implements Predictor {
   @Override
   public SampleList testItems(String model, int actual, int predicted) throws IOException {
     OpenModel open = open(model);
-    if (open.detectsObjects()) {
-      throw DetectorRefusal.DETECTOR_WITHOUT_CONFUSION.exception();
-    }
-    LabelKind label = open.provenance().label().kind();
-    if (!label.isOneClass()) {
-      throw new TrainyardException(
-          ErrorCode.INVALID_REQUEST,
-          "The model predicts %s, so it has no classes."
-              .formatted(label.hasClasses() ? label.word() : "a number"));
-    }
+    ModelFeature.CONFUSION_MATRIX.require(open.provenance().label().kind());
     DatasetManifest manifest = manifests.apply(open.provenance().datasetId());
     return new TestItemFinder(networks, open, manifest, testData).find(actual, predicted);
   }
@@ -255,10 +238,11 @@ public final class PredictionService implements Predictor {
 
   private ItemPreparer preparerOf(ModelProvenance model) {
     ItemShape shape = new ItemShape(model.itemShape());
-    if (shape.size() > MAX_ITEM_SIZE && !model.label().kind().hasBoxes()) {
+    int most = model.kind().maxItemSize();
+    if (shape.size() > most) {
       throw new TrainyardException(
           ErrorCode.MODEL_TOO_LARGE,
-          "The master accepts items of up to " + MAX_ITEM_SIZE + " numbers, not " + shape + ".");
+          "The master accepts items of up to " + most + " numbers, not " + shape + ".");
     }
     return DataKinds.of(new ModelPreparations(manifests).of(model))
         .preparer(shape)
@@ -269,8 +253,8 @@ public final class PredictionService implements Predictor {
     OpenModel open =
         networks.open(
             () -> ModelFileReference.of(ModelResolver.ofAllRuns(registry.get()).anyRun(model)));
-    if (rows.threshold() != null && !open.detectsObjects()) {
-      throw DetectorRefusal.THRESHOLD_NEEDS_DETECTOR.exception();
+    if (rows.threshold() != null) {
+      ModelFeature.BOX_THRESHOLD.require(open.provenance().label().kind());
     }
     return open;
   }
