@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.api.Version;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.io.IOException;
@@ -59,10 +60,7 @@ class NodeConnectionsTest {
 
   @Test
   void aChangeIsKnownToBeUnsentIfTheNodeHasStopped() throws Exception {
-    Calls calls = calls("http", LONG);
-    Future<String> answer = thread.submit(() -> calls.text(READ));
-    answerAndClose("200 OK");
-    answer.get();
+    Calls calls = afterFirstAnswer();
     node.close();
 
     assertFails(() -> calls.done(CHANGE), ErrorCode.MASTER_UNAVAILABLE, "No ");
@@ -75,24 +73,27 @@ class NodeConnectionsTest {
   }
 
   @Test
-  void anUploadToAFrozenNodeEndsAfterItsTimeLimit(@TempDir Path folder) throws IOException {
+  void anUploadToAFrozenNodeEndsAfterItsTimeLimit(@TempDir Path folder) throws Exception {
+    Calls calls = afterFirstAnswer();
     Call upload = upload(folder).within(Duration.ofSeconds(2));
 
-    assertFails(() -> calls("http", LONG).done(upload), ErrorCode.OUTCOME_UNKNOWN, "time limit");
+    assertFails(() -> calls.done(upload), ErrorCode.OUTCOME_UNKNOWN, "time limit");
   }
 
   @Test
-  void aRefusalArrivesAlthoughTheNodeHasCutOffTheUpload(@TempDir Path folder) throws IOException {
+  void aRefusalArrivesAlthoughTheNodeHasCutOffTheUpload(@TempDir Path folder) throws Exception {
+    Calls calls = afterFirstAnswer();
     Call upload = upload(folder);
-    Future<?> answer = thread.submit(() -> calls("http", LONG).done(upload));
+    Future<?> answer = thread.submit(() -> calls.done(upload));
     answerAndClose("413 Too Large");
 
     assertThatThrownBy(answer::get).hasMessageContaining("413");
   }
 
   @Test
-  void anInterruptEndsTheWaitForAnAnswer() throws IOException {
-    Future<?> answer = thread.submit(() -> calls("http", LONG).done(CHANGE));
+  void anInterruptEndsTheWaitForAnAnswer() throws Exception {
+    Calls calls = afterFirstAnswer();
+    Future<?> answer = thread.submit(() -> calls.done(CHANGE));
     try (Socket connection = node.accept()) {
       readHead(connection);
       thread.shutdownNow();
@@ -102,10 +103,11 @@ class NodeConnectionsTest {
   }
 
   @Test
-  void aHeaderWithALineBreakIsRefused() {
+  void aHeaderWithALineBreakIsRefused() throws Exception {
+    Calls calls = afterFirstAnswer();
     Call call = CHANGE.header("Idempotency-Key", "a\nb");
 
-    assertFails(() -> calls("http", LONG).done(call), ErrorCode.INVALID_REQUEST, "Idempotency-Key");
+    assertFails(() -> calls.done(call), ErrorCode.INVALID_REQUEST, "Idempotency-Key");
   }
 
   private static void assertFails(ThrowingCallable request, ErrorCode code, String words) {
@@ -124,6 +126,15 @@ class NodeConnectionsTest {
     return CHANGE.file(file, TransferProgress.NONE);
   }
 
+  /** The client then knows the node's version, and does not ask for it before a change. */
+  private Calls afterFirstAnswer() throws Exception {
+    Calls calls = calls("http", LONG);
+    Future<String> answer = thread.submit(() -> calls.text(READ));
+    answerAndClose("200 OK");
+    assertThat(answer.get()).isEqualTo("{}");
+    return calls;
+  }
+
   private Calls calls(String scheme, Duration connectTimeout) {
     URI address = URI.create(scheme + "://127.0.0.1:" + node.getLocalPort());
     return new Calls(new ClientConfig(List.of(address), "", connectTimeout, LONG, null), any -> {});
@@ -133,7 +144,9 @@ class NodeConnectionsTest {
   private void answerAndClose(String status) throws IOException {
     try (Socket connection = node.accept()) {
       readHead(connection);
-      String answer = "HTTP/1.1 " + status + "\r\nContent-Length: 2\r\n\r\n{}";
+      String answer =
+          "HTTP/1.1 %s\r\n%s: %s\r\nContent-Length: 2\r\n\r\n{}"
+              .formatted(status, Version.HEADER, Version.CURRENT.text());
       connection.getOutputStream().write(answer.getBytes(UTF_8));
     }
   }
