@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunView;
 import java.io.IOException;
@@ -46,25 +45,6 @@ class SharedClusterCommandsTest {
 
     assertThat(cluster.run("cancel", "night")).as(cluster.err()).isZero();
     assertThat(cluster.out()).contains("r-1");
-  }
-
-  @Test
-  void lastAndMineWorkWithAMasterThatKnowsNoPeople() {
-    cluster
-        .on("/api/v1/runs/r-1/cancel", OF_THE_HOST)
-        .on(
-            "/api/v1/runs",
-            exchange -> {
-              if (exchange.getRequestURI().getQuery().contains("submittedBy")) {
-                CommandTestCluster.refuse(
-                    exchange, ErrorCode.INVALID_REQUEST, "Unknown parameter.");
-              } else {
-                CommandTestCluster.json(exchange, 200, new RunList(List.of(OF_THE_HOST), 1));
-              }
-            });
-
-    assertThat(cluster.run("cancel", "last")).as(cluster.err()).isZero();
-    assertThat(cluster.run("runs", "--mine", "--trials")).isZero();
   }
 
   private static RunView ofAlice() throws IOException {

@@ -14,6 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -163,11 +166,12 @@ public final class Calls {
       }
       HttpAttempt attempt = connections.attemptFor(call);
       try {
+        Request.Builder request = request(call, node);
+        Duration timeout = call.timeout().orElse(config.callTimeout());
         if (versions.needsProbe(call, node)) {
-          probe(node);
+          probe(node, Collections.min(List.of(timeout, config.callTimeout())));
         }
-        Response answer =
-            attempt.send(request(call, node), call.timeout().orElse(config.callTimeout()));
+        Response answer = attempt.send(request, timeout);
         versions.verify(node, answer);
         newest.set(index);
         return reader.read(answer);
@@ -192,10 +196,10 @@ public final class Calls {
   }
 
   /** Learns the version of a node from a request that changes nothing. */
-  private void probe(URI node) throws IOException {
+  private void probe(URI node, Duration timeout) throws IOException {
     Call health = Call.of(Route.HEALTH);
     try (Response answer =
-        connections.attemptFor(health).send(request(health, node).head(), config.callTimeout())) {
+        connections.attemptFor(health).send(request(health, node).head(), timeout)) {
       versions.verify(node, answer);
     }
   }

@@ -24,7 +24,7 @@ class RecordCodecTest {
 
   @Test
   void cannotReadANewerProtocol() {
-    assertThat(decode(ascii("5"), Json.bytes(CLAIMED)))
+    assertThat(decode(ascii("99"), Json.bytes(CLAIMED)))
         .isInstanceOf(RecordCodec.Decoded.Unreadable.class);
   }
 

@@ -164,7 +164,7 @@ class MessagingIT {
       journal.start().join();
       assertThat(journal.needsUpgrade()).isFalse();
       LogWriter writer = log.writer("newer", SOON, Duration.ZERO);
-      byte[] protocol = "5".getBytes(StandardCharsets.US_ASCII);
+      byte[] protocol = "99".getBytes(StandardCharsets.US_ASCII);
       byte[] value = "{}".getBytes(StandardCharsets.UTF_8);
       long offset = writer.send(new NewRecord(Partition.JOURNAL, null, protocol, value)).get();
       writer.close(SOON);
