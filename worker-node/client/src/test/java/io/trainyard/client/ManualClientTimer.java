@@ -3,7 +3,6 @@ package io.trainyard.client;
 import io.trainyard.client.http.Timer;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,14 +20,6 @@ public final class ManualClientTimer implements Timer {
 
   public synchronized int waiting() {
     return (int) due.values().stream().filter(future -> !future.isDone()).count();
-  }
-
-  /** The time until the next future completes; empty if none is waiting. */
-  public synchronized Optional<Duration> left() {
-    return due.entrySet().stream()
-        .filter(wait -> !wait.getValue().isDone())
-        .findFirst()
-        .map(wait -> wait.getKey().minus(now));
   }
 
   public synchronized void move(Duration time) {
