@@ -85,7 +85,6 @@ final class ChartExport {
       long iteration,
       Instant at,
       Writer out) {
-
     try {
       for (var figure : values.entrySet()) {
         if (figure.getValue() != null) {
