@@ -79,8 +79,8 @@ class GuidesIT {
     List<String> scripts = List.of(code.get(0), watched, mended, mended);
 
     // The worker has another Python, so the sandbox would hide this one.
-    Path environment = Path.of(python).getParent().getParent();
-    Path base = Path.of(python).toRealPath().getParent().getParent();
+    Path environment = Path.of(python).resolve("../..").normalize();
+    Path base = Path.of(python).toRealPath().resolve("../..").normalize();
 
     assertThat(sessions).hasSameSizeAs(scripts);
     try {

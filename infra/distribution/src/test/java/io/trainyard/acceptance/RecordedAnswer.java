@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,8 @@ record RecordedAnswer(
 
   private static void compare(String at, JsonNode then, JsonNode now, List<String> differences) {
     if (then.isObject() && now.isObject()) {
-      then.propertyStream()
+      withTodaysNames(then)
+          .propertyStream()
           .filter(field -> !MAY_DIFFER.contains(field.getKey()))
           .forEach(
               field ->
@@ -126,6 +128,17 @@ record RecordedAnswer(
         && !(at.endsWith("/png") ? Arrays.equals(pixels(then), pixels(now)) : close(then, now))) {
       differences.add(at + " was " + then + " and is " + now);
     }
+  }
+
+  /** The changelog has the upgrade step for these fields. */
+  private static JsonNode withTodaysNames(JsonNode recorded) {
+    ObjectNode fields = recorded.deepCopy();
+    Map.of("newerOptimizer", "optimizer", "newerSchedule", "schedule")
+        .forEach(
+            (old, name) ->
+                Optional.ofNullable(fields.remove(old))
+                    .ifPresent(value -> fields.set(name, value)));
+    return fields;
   }
 
   /** Another JDK can compress the same picture differently. */

@@ -51,7 +51,6 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton tryTab;
   private final ToggleButton trainingTab;
   private final ToggleButton networkTab;
-  private final ToggleButton logTab;
   private final NetworkView network;
   private final ModelUseView use;
   private final ToggleButton useTab;
@@ -71,7 +70,7 @@ final class RunViews extends VBox implements AutoCloseable {
     trainingTab = add("run-training", texts.get("run.view.training"), training);
     network = new NetworkView(context, layers);
     networkTab = add("run-network", texts.get("network.title"), network);
-    logTab = add("run-log", texts.get("run.view.log"), log);
+    add("run-log", texts.get("run.view.log"), log);
     kept = new ScriptFilesView(texts, files);
     filesTab = add("run-files", texts.get("script.files"), kept);
     use = new ModelUseView(context, files.saveDialog(), files::saveReport);

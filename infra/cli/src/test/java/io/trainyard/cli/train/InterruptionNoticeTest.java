@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
 import io.trainyard.cli.ExampleSearches;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.SubmitAnswer;
@@ -159,10 +160,10 @@ class InterruptionNoticeTest {
         5,
         1,
         List.of(),
-        null,
-        null,
-        null,
-        null,
+        DatasetManifest.IMAGE_CLASSIFICATION,
+        List.of(),
+        List.of(),
+        List.of(),
         null,
         null,
         null,

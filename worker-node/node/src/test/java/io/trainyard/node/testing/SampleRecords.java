@@ -13,6 +13,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.telemetry.Metric;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Large records for tests, without the optional components that few tests need. */
@@ -110,9 +111,34 @@ public final class SampleRecords {
       @Nullable String kind,
       @Nullable List<Long> perClass) {
     return new DatasetView(
-        id, name, source, synthetic, storedAt, itemShape, classes, labels, training, validated,
-        testItems, chunks, rawBytes, stored, copies, warnings, kind, perClass, null, null, null,
-        null, null, null, null, null, null, null);
+        id,
+        name,
+        source,
+        synthetic,
+        storedAt,
+        itemShape,
+        classes,
+        labels,
+        training,
+        validated,
+        testItems,
+        chunks,
+        rawBytes,
+        stored,
+        copies,
+        warnings,
+        Objects.requireNonNullElse(kind, DatasetManifest.IMAGE_CLASSIFICATION),
+        Objects.requireNonNullElse(perClass, List.of()),
+        List.of(),
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** A metric of a run with one worker. */

@@ -1,5 +1,6 @@
 package io.trainyard.store.cassandra;
 
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.store.table.DatasetTable;
 import java.time.Instant;
@@ -30,10 +31,10 @@ public final class DatasetRowFixture {
             1,
             1,
             List.of(),
-            null,
-            null,
-            null,
-            null,
+            DatasetManifest.IMAGE_CLASSIFICATION,
+            List.of(),
+            List.of(),
+            List.of(),
             null,
             null,
             null,
