@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -108,5 +109,12 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   @Override
   public List<String> answerColumns(int top) {
     return PredictedObjects.COLUMNS;
+  }
+
+  @Override
+  public Optional<double[]> valuesOf(String label, ToIntFunction<String> index, int classes) {
+    PictureBoxes boxes = NamedBoxes.parse(label).numbered(index);
+    return Optional.of(
+        boxes.toLabel(PictureBoxes.valuesFor(boxes.boxes().size() + boxes.crowds().size())));
   }
 }

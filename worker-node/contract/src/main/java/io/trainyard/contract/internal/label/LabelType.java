@@ -17,6 +17,7 @@ import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +145,14 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
   default String exactText(double[] label) {
     return text(label);
   }
+
+  /**
+   * Returns the values of a label from its {@link #exactText}, for a version of the dataset that
+   * may have other classes. Returns empty if it needs a class that is gone.
+   *
+   * @param index gives the index of a class in that version, or -1 if it is gone
+   */
+  Optional<double[]> valuesOf(String label, ToIntFunction<String> index, int classes);
 
   /**
    * An answer as users see it beside its label. Both are the indices of a class or of tags, or a

@@ -3,6 +3,8 @@ package io.trainyard.contract.internal.label;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.model.PredictedTags;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,5 +44,11 @@ public record OneClass(List<String> names) implements LabelType {
     return names.size() == 2
         ? names.stream().map(PredictedTags.COLUMN_PREFIX::concat).toList()
         : List.of();
+  }
+
+  @Override
+  public Optional<double[]> valuesOf(String label, ToIntFunction<String> index, int classes) {
+    int own = index.applyAsInt(label);
+    return own < 0 ? Optional.empty() : Optional.of(new double[] {own});
   }
 }

@@ -8,6 +8,7 @@ import io.trainyard.contract.model.PredictedNumber;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /** Each item has a number from this column. */
@@ -68,5 +69,10 @@ public record OneNumber(String column, NumberLabel scale) implements LabelType {
   @Override
   public String summary() {
     return column;
+  }
+
+  @Override
+  public Optional<double[]> valuesOf(String label, ToIntFunction<String> index, int classes) {
+    return Optional.of(new double[] {Double.parseDouble(label)});
   }
 }

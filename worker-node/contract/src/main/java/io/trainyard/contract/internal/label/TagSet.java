@@ -4,11 +4,15 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.model.PredictedTags;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Each item has any of these tags, also none. */
 public record TagSet(List<String> names, TagLabel source) implements LabelType {
+  private static final Pattern JOINER = Pattern.compile(TagLabel.JOINER, Pattern.LITERAL);
 
   @Override
   public LabelKind kind() {
@@ -52,5 +56,16 @@ public record TagSet(List<String> names, TagLabel source) implements LabelType {
   @Override
   public boolean isLabel(String cell) {
     return true;
+  }
+
+  @Override
+  public Optional<double[]> valuesOf(String label, ToIntFunction<String> index, int classes) {
+    double[] tags = new double[classes];
+    JOINER
+        .splitAsStream(label)
+        .mapToInt(index)
+        .filter(tag -> tag >= 0)
+        .forEach(tag -> tags[tag] = 1);
+    return Optional.of(tags);
   }
 }

@@ -12,7 +12,6 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.NamedBoxes;
-import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
@@ -28,9 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,13 +51,6 @@ sealed interface LabelTexts {
 
   /** Returns the classes that an item with this label counts for. */
   List<String> classes(String label);
-
-  /**
-   * Returns the values of a label; empty if it needs a class that is gone.
-   *
-   * @param index gives the index of a class, or -1 if it is gone
-   */
-  Optional<double[]> values(String label, ToIntFunction<String> index, int classes);
 
   /** Reads what a person wrote as the label of an item; throws INVALID_REQUEST if it is none. */
   String parse(String written, String item);
@@ -141,12 +131,6 @@ sealed interface LabelTexts {
     }
 
     @Override
-    public Optional<double[]> values(String label, ToIntFunction<String> index, int classes) {
-      int own = index.applyAsInt(label);
-      return own < 0 ? Optional.empty() : Optional.of(new double[] {own});
-    }
-
-    @Override
     public String parse(String written, String item) {
       return checked(List.of(written.strip()), item);
     }
@@ -157,13 +141,6 @@ sealed interface LabelTexts {
     @Override
     public List<String> classes(String label) {
       return TagCells.split(label);
-    }
-
-    @Override
-    public Optional<double[]> values(String label, ToIntFunction<String> index, int classes) {
-      double[] tags = new double[classes];
-      classes(label).stream().mapToInt(index).filter(tag -> tag >= 0).forEach(tag -> tags[tag] = 1);
-      return Optional.of(tags);
     }
 
     @Override
@@ -198,11 +175,6 @@ sealed interface LabelTexts {
     @Override
     public List<String> classes(String label) {
       return manifest.labels();
-    }
-
-    @Override
-    public Optional<double[]> values(String label, ToIntFunction<String> index, int classes) {
-      return Optional.of(new double[] {Double.parseDouble(label)});
     }
 
     @Override
@@ -262,13 +234,6 @@ sealed interface LabelTexts {
     @Override
     public List<String> classes(String label) {
       return NamedBoxes.parse(label).objects().toList();
-    }
-
-    @Override
-    public Optional<double[]> values(String label, ToIntFunction<String> index, int classes) {
-      PictureBoxes boxes = NamedBoxes.parse(label).numbered(index);
-      return Optional.of(
-          boxes.toLabel(PictureBoxes.valuesFor(boxes.boxes().size() + boxes.crowds().size())));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.FoldBasis;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.DataChanges;
@@ -26,7 +27,7 @@ public final class OriginalLabels {
 
   private final VersionChain now;
   private final StoredItems oldest;
-  private final LabelTexts texts;
+  private final LabelType type;
   private final Map<String, Integer> indices = new HashMap<>();
 
   /** The present names of the classes of the oldest version, without those that are gone. */
@@ -36,7 +37,7 @@ public final class OriginalLabels {
     List<VersionChain> chain = now.newestFirst().toList();
     this.now = now;
     this.oldest = new StoredItems(chain.get(chain.size() - 1).manifest(), now.blobs());
-    this.texts = LabelTexts.of(now.manifest());
+    this.type = LabelType.of(now.manifest());
     now.manifest().labels().forEach(name -> indices.put(name, indices.size()));
     oldest.manifest().labels().forEach(name -> names.put(name, name));
     for (int step = chain.size() - 2; step >= 0; step--) {
@@ -89,7 +90,7 @@ public final class OriginalLabels {
     if (position < 0 || oldest.history().confirmedAt(position)) {
       return Optional.of(UNKNOWN);
     }
-    return texts.values(
+    return type.valuesOf(
         oldest.label(position), name -> indices.getOrDefault(names.get(name), -1), indices.size());
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.node.dataset.version;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
@@ -33,6 +34,7 @@ final class VersionLayout implements IndexedItems {
   private final AddedItems added;
   private final DatasetManifest before;
   private final LabelTexts texts;
+  private final LabelType type;
   private final Map<Split, int[]> splits = new EnumMap<>(Split.class);
   private final int[] sources;
   private final LabelCodec codec;
@@ -45,6 +47,7 @@ final class VersionLayout implements IndexedItems {
     this.added = added;
     this.before = plan.parent().manifest();
     this.texts = plan.texts();
+    this.type = LabelType.of(before);
     Stream.of(Split.values()).forEach(split -> splits.put(split, arrange(split)));
     this.sources = splits.values().stream().flatMapToInt(Arrays::stream).toArray();
     plan.classes().names().forEach(name -> classItems.put(name, 0L));
@@ -170,8 +173,7 @@ final class VersionLayout implements IndexedItems {
 
   /** A class of which only crowds are left has no index, so these crowds are dropped. */
   double[] unpaddedValues(long position) {
-    return texts
-        .values(labelText(position), name -> indices.getOrDefault(name, -1), classes())
+    return type.valuesOf(labelText(position), name -> indices.getOrDefault(name, -1), classes())
         .orElseThrow();
   }
 }

@@ -195,13 +195,13 @@ record VersionPacker(
 
     Map<String, Integer> indices = new HashMap<>();
     first.labels().forEach(name -> indices.put(name, indices.size()));
+    LabelType type = LabelType.of(first);
     IntFunction<double[]> labels =
         at ->
-            plan.texts()
-                .values(
+            type.valuesOf(
                     plan.parent().label(at), name -> indices.getOrDefault(name, -1), indices.size())
                 .orElseThrow();
-    Target target = ModelLabels.target(LabelType.of(first), layout.itemShape(), 0, Sums.TYPICAL);
+    Target target = ModelLabels.target(type, layout.itemShape(), 0, Sums.TYPICAL);
     int[] strata = plan.texts().strata(target, plan.parent().count(), labels);
     return new FoldBasis(
         (int) first.training().items(),
