@@ -29,12 +29,18 @@
     <module>infra/services/cassandra</module>
     <module>infra/services/redis</module>
     <module>worker-node/contract</module>
+    <module>worker-node/system</module>
     <module>worker-node/client</module>
     <module>infra/local-cluster</module>
     <module>worker-node/simd</module>
     <module>worker-node/data</module>
     <module>worker-node/engine</module>
     <module>worker-node/store</module>
+    <module>worker-node/run-protocol</module>
+    <module>worker-node/common</module>
+    <module>worker-node/rest-api</module>
+    <module>worker-node/worker</module>
+    <module>worker-node/master</module>
     <module>worker-node/node</module>
     <module>desktop-app</module>
     <module>infra/cli</module>
@@ -48,7 +54,7 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
     <!--
-      What Trainyard is made of; docs/contribute/architecture.md lists the coordinates. Newer versions exist of:
+      What Trainyard is made of; docs/contribute/development.md lists the coordinates. Newer versions exist of:
       - JavaFX, AtlantaFX, Error Prone, google-java-format: they need a newer JDK than 17;
       - JavaCPP, OpenBLAS: these are the ones that DL4J was built against;
       - DJL's tokenizers: they lack the library for Macs with Intel processors;

@@ -39,6 +39,10 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
+      <artifactId>system</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.trainyard</groupId>
       <artifactId>client</artifactId>
     </dependency>
     <dependency>

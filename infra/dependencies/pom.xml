@@ -62,6 +62,36 @@
       </dependency>
       <dependency>
         <groupId>io.trainyard</groupId>
+        <artifactId>system</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
+        <artifactId>run-protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
+        <artifactId>common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
+        <artifactId>rest-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
+        <artifactId>master</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
+        <artifactId>worker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trainyard</groupId>
         <artifactId>client</artifactId>
         <version>${project.version}</version>
       </dependency>

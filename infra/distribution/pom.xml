@@ -74,7 +74,7 @@
                 <fileset>
                   <directory>${trainyard.home}/lib</directory>
                   <includes>
-                    <include>%regex[[a-z]+.(cli|tools|local-cluster|client|contract|node|store|data|engine|simd|desktop|child|kafka|cassandra)-[0-9].*jar]</include>
+                    <include>%regex[[a-z]+.(cli|tools|local-cluster|client|contract|system|node|master|worker|rest-api|common|run-protocol|store|data|engine|simd|desktop|child|kafka|cassandra)-[0-9].*jar]</include>
                   </includes>
                   <excludes>
                     <exclude>*/*-${project.version}.jar</exclude>
@@ -125,6 +125,12 @@
                   </includes>
                 </resource>
                 <resource>
+                  <directory>../../worker-node/system/target</directory>
+                  <includes>
+                    <include>system-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
                   <directory>../../worker-node/contract/target</directory>
                   <includes>
                     <include>contract-${project.version}.jar</include>
@@ -149,6 +155,36 @@
                   <directory>../../worker-node/node/target</directory>
                   <includes>
                     <include>node-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/master/target</directory>
+                  <includes>
+                    <include>master-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/worker/target</directory>
+                  <includes>
+                    <include>worker-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/rest-api/target</directory>
+                  <includes>
+                    <include>rest-api-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/common/target</directory>
+                  <includes>
+                    <include>common-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/run-protocol/target</directory>
+                  <includes>
+                    <include>run-protocol-${project.version}.jar</include>
                   </includes>
                 </resource>
                 <resource>
@@ -179,6 +215,12 @@
                   <directory>../../worker-node/store/target</directory>
                   <includes>
                     <include>store-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/system/target</directory>
+                  <includes>
+                    <include>system-${project.version}.jar</include>
                   </includes>
                 </resource>
                 <resource>
@@ -218,6 +260,12 @@
                   <directory>../../worker-node/client/target</directory>
                   <includes>
                     <include>client-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../worker-node/system/target</directory>
+                  <includes>
+                    <include>system-${project.version}.jar</include>
                   </includes>
                 </resource>
                 <resource>

@@ -32,6 +32,10 @@
       <artifactId>contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.trainyard</groupId>
+      <artifactId>system</artifactId>
+    </dependency>
+    <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>

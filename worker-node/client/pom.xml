@@ -32,6 +32,10 @@
       <artifactId>contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.trainyard</groupId>
+      <artifactId>system</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-jvm</artifactId>
     </dependency>

@@ -36,6 +36,10 @@
       <artifactId>contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.trainyard</groupId>
+      <artifactId>system</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.twelvemonkeys.imageio</groupId>
       <artifactId>imageio-webp</artifactId>
     </dependency>

@@ -12,12 +12,10 @@
 
   <artifactId>node</artifactId>
   <name>Trainyard :: node</name>
-  <description>The node process, master or worker.</description>
+  <description>The program that starts a master or a worker, and the tests that need both or real services.</description>
 
   <properties>
     <installer.skipBom>false</installer.skipBom>
-    <!-- Many of these tests wait for a timeout of the web server or of a download. -->
-    <test.forks>3</test.forks>
   </properties>
 
   <dependencyManagement>
@@ -39,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
-      <artifactId>client</artifactId>
+      <artifactId>system</artifactId>
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
@@ -54,41 +52,28 @@
       <artifactId>store</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-web</artifactId>
+      <groupId>io.trainyard</groupId>
+      <artifactId>run-protocol</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.samskivert</groupId>
-      <artifactId>jmustache</artifactId>
+      <groupId>io.trainyard</groupId>
+      <artifactId>common</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.failsafe</groupId>
-      <artifactId>failsafe</artifactId>
+      <groupId>io.trainyard</groupId>
+      <artifactId>rest-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
+      <groupId>io.trainyard</groupId>
+      <artifactId>master</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.smallrye.config</groupId>
-      <artifactId>smallrye-config</artifactId>
+      <groupId>io.trainyard</groupId>
+      <artifactId>worker</artifactId>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars</groupId>
-      <artifactId>swagger-ui</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -101,20 +86,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- Workers give queued scripts this client, because the one in the package index is not ours. -->
-        <directory>../client-python</directory>
-        <targetPath>client-python</targetPath>
-        <includes>
-          <include>pyproject.toml</include>
-          <include>src/**/*.py</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <!-- The tests of downloads mostly wait, so they must not come last. -->
@@ -167,6 +138,41 @@
         <dependency>
           <groupId>io.trainyard</groupId>
           <artifactId>engine</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.trainyard</groupId>
+          <artifactId>run-protocol</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.trainyard</groupId>
+          <artifactId>common</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.trainyard</groupId>
+          <artifactId>rest-api</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.trainyard</groupId>
+          <artifactId>worker</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.trainyard</groupId>
+          <artifactId>master</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

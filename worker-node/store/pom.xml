@@ -37,6 +37,10 @@
       <artifactId>contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.trainyard</groupId>
+      <artifactId>system</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

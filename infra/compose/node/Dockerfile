@@ -18,9 +18,7 @@ COPY --from=poms /poms .
 RUN $MAVEN package && find . -name target -type d -prune -exec rm -rf {} +
 COPY . .
 RUN $MAVEN package && mkdir -p /app/lib && \
-    cp worker-node/node/target/lib/*.jar \
-       worker-node/node/target/node-*.jar worker-node/engine/target/engine-*.jar worker-node/contract/target/contract-*.jar \
-       worker-node/data/target/data-*.jar worker-node/simd/target/simd-*.jar worker-node/store/target/store-*.jar /app/lib/
+    cp worker-node/node/target/lib/*.jar worker-node/*/target/*.jar /app/lib/
 # The Cassandra nodes get this jar, which checks passwords. Their image has the libraries that it needs; Maven would
 # download them all again.
 COPY --from=cassandra /opt/cassandra/lib /cassandra

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import holidays
 
-FOLDER = Path(__file__).parents[1] / "main/resources/io/trainyard/data/forecast/holiday"
+FOLDER = Path(__file__).parents[1] / "main/resources/io/trainyard/data/extension/forecast/holiday"
 # Hong Kong's general holidays are "optional" there.
 CATEGORIES = {"HK": ("public", "optional"), "JP": None, "MU": None, "SG": None}
 

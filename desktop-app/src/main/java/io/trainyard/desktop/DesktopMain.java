@@ -1,11 +1,11 @@
 package io.trainyard.desktop;
 
-import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.desktop.shell.DesktopApp;
 import io.trainyard.desktop.shell.Screenshots;
 import io.trainyard.desktop.shell.StartupRehearsal;
 import io.trainyard.localcluster.doctor.WindowLibraries;
 import io.trainyard.localcluster.windows.WideArguments;
+import io.trainyard.system.converter.InstallCommand;
 import java.nio.file.Path;
 import java.util.logging.Logger;
 import javafx.application.Application;

@@ -1,6 +1,6 @@
 package io.trainyard.desktop.chart;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;

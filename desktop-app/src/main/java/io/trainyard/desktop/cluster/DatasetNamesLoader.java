@@ -3,7 +3,7 @@ package io.trainyard.desktop.cluster;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;

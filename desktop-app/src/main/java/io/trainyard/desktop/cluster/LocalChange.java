@@ -1,7 +1,7 @@
 package io.trainyard.desktop.cluster;
 
-import io.trainyard.contract.download.Download;
 import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.system.download.Download;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

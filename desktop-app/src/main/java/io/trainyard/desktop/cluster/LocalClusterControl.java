@@ -1,6 +1,5 @@
 package io.trainyard.desktop.cluster;
 
-import io.trainyard.contract.download.Download;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
@@ -19,6 +18,7 @@ import io.trainyard.localcluster.mode.StartPlan;
 import io.trainyard.localcluster.sharing.ComputerName;
 import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.system.download.Download;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.cluster;
 
-import io.trainyard.contract.download.Download;
-import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.certificate.LocalSecrets;
@@ -22,6 +20,8 @@ import io.trainyard.localcluster.storage.Backup;
 import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.storage.Restore;
 import io.trainyard.localcluster.storage.RestoreCommit;
+import io.trainyard.system.download.Download;
+import io.trainyard.system.file.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

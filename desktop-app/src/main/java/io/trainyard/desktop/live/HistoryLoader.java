@@ -1,7 +1,7 @@
 package io.trainyard.desktop.live;
 
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

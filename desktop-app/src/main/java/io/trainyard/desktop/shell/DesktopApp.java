@@ -1,11 +1,11 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.preferences.DesktopSettingsStore;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.thread.DaemonThreads;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;

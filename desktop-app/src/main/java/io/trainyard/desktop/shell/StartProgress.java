@@ -1,6 +1,5 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.contract.download.Download;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
@@ -12,6 +11,7 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.mode.MoveProgress;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.system.download.Download;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

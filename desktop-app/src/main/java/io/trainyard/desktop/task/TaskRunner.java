@@ -1,6 +1,6 @@
 package io.trainyard.desktop.task;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

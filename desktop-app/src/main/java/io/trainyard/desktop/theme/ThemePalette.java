@@ -1,6 +1,6 @@
 package io.trainyard.desktop.theme;
 
-import io.trainyard.contract.internal.file.Resources;
+import io.trainyard.system.file.Resources;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;

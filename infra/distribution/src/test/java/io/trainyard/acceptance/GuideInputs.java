@@ -1,7 +1,7 @@
 package io.trainyard.acceptance;
 
 import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.system.sound.PlainWav;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;

@@ -2,7 +2,7 @@ package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

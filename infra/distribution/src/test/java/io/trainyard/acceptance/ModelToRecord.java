@@ -2,7 +2,7 @@ package io.trainyard.acceptance;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.system.sound.PlainWav;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.internal.queue.Bubblewrap;
-import io.trainyard.contract.internal.queue.ScriptPermission;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptFile;
@@ -14,6 +12,8 @@ import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.system.script.queue.Bubblewrap;
+import io.trainyard.system.script.queue.ScriptPermission;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.Role;
+import io.trainyard.system.script.queue.ScriptWorkspaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trainyard.acceptance.ShellCommand.Result;
-import io.trainyard.contract.download.Download;
-import io.trainyard.contract.download.DownloadException;
-import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
+import io.trainyard.system.download.Download;
+import io.trainyard.system.download.DownloadException;
+import io.trainyard.system.download.Downloader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

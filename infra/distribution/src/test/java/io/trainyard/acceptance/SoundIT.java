@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.sound.PlainWav;
+import io.trainyard.system.sound.PlainWav;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,13 @@
 package io.trainyard.guard;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
@@ -22,10 +24,11 @@ import java.util.stream.Stream;
 
 /**
  * Enforces the dependencies that docs/contribute/architecture.md allows between modules and
- * packages.
+ * packages. Those between the modules of the node need no rule, because the compiler checks them.
  */
 @AnalyzeClasses(packages = "io.trainyard", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+  private static final String EXTENSIONS = "io.trainyard.*.extension..";
   private static final String[] MATHS = {
     "org.deeplearning4j..", "org.nd4j..", "org.bytedeco..", "ai.onnxruntime..", "ai.djl.."
   };
@@ -39,27 +42,29 @@ class ArchitectureTest {
     "java.net.http.."
   };
 
-  /** The last column of the table of modules. */
+  /** The modules that each may use, besides contract and system. */
   private static final Map<String, List<String>> MAY_USE =
       Map.of(
+          "system",
+          List.of(),
           "client",
-          List.of("contract"),
+          List.of(),
           "data",
-          List.of("contract"),
+          List.of(),
           "engine",
-          List.of("contract", "data", "simd"),
+          List.of("data", "simd"),
           "store",
-          List.of("contract"),
+          List.of(),
           "node",
-          List.of("contract", "client", "data", "engine", "store"),
+          List.of("client", "data", "engine", "store"),
           "localcluster",
-          List.of("contract"),
+          List.of(),
           "cli",
-          List.of("contract", "client", "localcluster"),
+          List.of("client", "localcluster"),
           "desktop",
-          List.of("contract", "client", "localcluster"),
+          List.of("client", "localcluster"),
           "tools",
-          List.of("contract", "client", "localcluster", "cli", "desktop"));
+          List.of("client", "localcluster", "cli", "desktop"));
 
   /** The layers of desktop-app/README.md, from the top, with their packages. */
   private static final List<List<String>> DESKTOP_LAYERS =
@@ -79,7 +84,7 @@ class ArchitectureTest {
     MAY_USE.forEach(
         (module, others) -> {
           String[] allowed =
-              Stream.concat(Stream.of(module), others.stream())
+              Stream.concat(Stream.of(module, "contract", "system"), others.stream())
                   .map(name -> "io.trainyard." + name + "..")
                   .toArray(String[]::new);
           classes()
@@ -110,9 +115,14 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage(NETWORK);
 
+  /** The lists of kinds name the extensions, which use the core. */
   @ArchTest
   static final ArchRule thePackagesOfTheEngineFormNoCircle =
-      SlicesRuleDefinition.slices().matching("io.trainyard.engine.(*)..").should().beFreeOfCycles();
+      SlicesRuleDefinition.slices()
+          .matching("io.trainyard.engine.(*)..")
+          .should()
+          .beFreeOfCycles()
+          .ignoreDependency(alwaysTrue(), resideInAnyPackage(EXTENSIONS));
 
   @ArchTest
   static final ArchRule thePackagesOfTheCommandLineFormNoCircle =
@@ -155,23 +165,31 @@ class ArchitectureTest {
               "io.trainyard.store.cassandra..",
               "io.trainyard.store.redis..");
 
+  /** The lists of kinds, and the exceptions of docs/decisions/0058-modules.md. */
   @ArchTest
-  static final ArchRule theMasterDoesNotUseTheWorker =
-      noClasses()
-          .that()
-          .resideInAPackage("io.trainyard.node.master..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.trainyard.node.worker..");
-
-  @ArchTest
-  static final ArchRule theWorkerDoesNotUseTheMaster =
-      noClasses()
-          .that()
-          .resideInAPackage("io.trainyard.node.worker..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.trainyard.node.master..");
+  static void theCoreKnowsTheExtensionsOnlyThroughItsLists(JavaClasses all) {
+    assertThat(
+            all.stream()
+                .filter(resideOutsideOfPackage(EXTENSIONS))
+                .filter(
+                    type ->
+                        type.getDirectDependenciesFromSelf().stream()
+                            .map(Dependency::getTargetClass)
+                            .anyMatch(resideInAnyPackage(EXTENSIONS)))
+                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
+        .containsOnly(
+            "Assessor",
+            "AttemptTrees",
+            "BoxAdditions",
+            "DataKinds",
+            "DetectedObjects",
+            "DetectorRecipes",
+            "ImprovementFinder",
+            "ModelKinds",
+            "ModelLabels",
+            "RunDatasets",
+            "TreeJobs");
+  }
 
   @ArchTest
   static final ArchRule theRunProtocolUsesNoInputOrOutput =
@@ -195,15 +213,11 @@ class ArchitectureTest {
       classes()
           .that()
           .resideInAPackage("io.trainyard.contract..")
-          .and()
-          .resideOutsideOfPackages("..contract.download..", "..contract.internal.http..")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
               "io.trainyard.contract..",
               "java..",
-              "javax.net.ssl..",
-              "com.sun.net.httpserver..",
               "com.fasterxml.jackson..",
               "de.siegmar.fastcsv..",
               "org.mozilla.universalchardet..",
@@ -213,10 +227,21 @@ class ArchitectureTest {
   static final ArchRule onlyTheClientAndDownloadsUseOkHttp =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.trainyard.client..", "..download..", "..internal.http..")
+          .resideOutsideOfPackages(
+              "io.trainyard.client..", "..system.download..", "..system.http..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("okhttp3..", "okio..");
+
+  @ArchTest
+  static final ArchRule theContractStartsNoProcessAndOpensNoConnection =
+      noClasses()
+          .that()
+          .resideInAPackage("io.trainyard.contract..")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "java\\.lang\\.Process.*|java\\.net\\.(http\\..*|.*Socket|.*Connection)");
 
   @ArchTest
   static final ArchRule theSimdLayersUseOnlyTheJdk =
@@ -313,11 +338,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "io.trainyard.node.master..",
-              "io.trainyard.node.worker..",
-              "io.trainyard.store..",
-              "io.trainyard.node.cache..",
-              "io.trainyard.node.messaging..");
+              "io.trainyard.store..", "io.trainyard.node.cache..", "io.trainyard.node.messaging..");
 
   @ArchTest
   static final ArchRule nothingUsesJavaDeserialization =

@@ -31,7 +31,7 @@ final class KindRule {
               .collect(
                   Collectors.joining(
                       "|",
-                      "io\\.trainyard\\.(data|engine|desktop\\.kind)\\.(recording|",
+                      "io\\.trainyard\\.(data|engine|desktop\\.kind)\\.(extension\\.)?(recording|",
                       ")\\b.*")));
 
   private KindRule() {}

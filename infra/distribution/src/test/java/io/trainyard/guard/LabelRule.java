@@ -20,7 +20,7 @@ final class LabelRule {
   /** Each kind's own code, and the readers, which make the label that a user has asked for. */
   private static final Pattern OWN_PACKAGES =
       Pattern.compile(
-          "io\\.trainyard\\.(data\\.(array|folder|picture|recording|sound|table|tags)|engine\\.(detection|tags|forecast)|desktop\\.kind\\.boxes)\\b.*");
+          "io\\.trainyard\\.(data\\.(extension\\.)?(array|detection|folder|picture|recording|sound|table|tags)|engine\\.(extension\\.)?(detection|tags|forecast)|desktop\\.kind\\.boxes)\\b.*");
 
   /** Methods that have a value for one kind only, or that pass the question for boxes on. */
   private static final Pattern QUESTION =

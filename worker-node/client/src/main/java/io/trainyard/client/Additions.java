@@ -2,7 +2,7 @@ package io.trainyard.client;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.sound.SoundNames;
+import io.trainyard.system.sound.SoundNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;

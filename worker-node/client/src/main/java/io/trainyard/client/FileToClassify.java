@@ -5,7 +5,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.sound.SoundNames;
+import io.trainyard.system.sound.SoundNames;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.trainyard.client;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

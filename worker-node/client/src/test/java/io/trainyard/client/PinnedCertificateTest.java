@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.tls.Fingerprint;
+import io.trainyard.system.tls.Fingerprint;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

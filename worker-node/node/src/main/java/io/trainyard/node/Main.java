@@ -2,7 +2,6 @@ package io.trainyard.node;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.EncoderUnavailableException;
 import io.trainyard.engine.natives.VisualCppRuntime;
@@ -16,6 +15,7 @@ import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.http.WebServerStartException;
 import io.trainyard.store.NativeLibraries;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,15 +1,13 @@
 package io.trainyard.node;
 
-import io.trainyard.contract.internal.queue.ScriptWorkspaces;
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.ProcessMemory;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.ScriptOffers;
-import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
+import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.health.HealthChecks;
 import io.trainyard.node.helper.ColocatedWorkers;
 import io.trainyard.node.helper.ComputerNames;
@@ -23,6 +21,8 @@ import io.trainyard.node.worker.script.MasterSink;
 import io.trainyard.node.worker.script.ScriptBackend;
 import io.trainyard.node.worker.script.ScriptResources;
 import io.trainyard.node.worker.training.EngineTrainingBackend;
+import io.trainyard.system.script.queue.ScriptWorkspaces;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package io.trainyard.store;
 
 import com.github.luben.zstd.util.ZstdVersion;
-import io.trainyard.contract.internal.file.DiskSync;
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.DiskSync;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.trainyard.desktop.kind.picture;
 
-import io.trainyard.contract.internal.converter.HeifConverter;
-import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.system.converter.HeifConverter;
+import io.trainyard.system.converter.HeifFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.trainyard.desktop.kind.sound;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.desktop.task.UiThread;
+import io.trainyard.system.thread.DaemonThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;

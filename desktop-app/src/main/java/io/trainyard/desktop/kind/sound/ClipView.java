@@ -1,10 +1,10 @@
 package io.trainyard.desktop.kind.sound;
 
 import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.system.sound.PlainWav;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.stream.Stream;

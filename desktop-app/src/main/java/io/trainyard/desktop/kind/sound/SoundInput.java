@@ -1,7 +1,6 @@
 package io.trainyard.desktop.kind.sound;
 
 import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.desktop.context.PageContext;
@@ -17,6 +16,7 @@ import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.system.sound.PlainWav;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;

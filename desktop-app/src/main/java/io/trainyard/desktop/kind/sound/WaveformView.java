@@ -1,6 +1,6 @@
 package io.trainyard.desktop.kind.sound;
 
-import io.trainyard.contract.internal.sound.Waveform;
+import io.trainyard.system.sound.Waveform;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.DoubleProperty;

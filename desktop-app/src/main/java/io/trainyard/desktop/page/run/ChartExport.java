@@ -2,10 +2,10 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.codec.Csv;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
+import io.trainyard.system.file.PatientFiles;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.RunsClient;
-import io.trainyard.contract.internal.file.FileNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.desktop.context.PageContext;
@@ -9,6 +8,7 @@ import io.trainyard.desktop.context.UserNotifications.Action;
 import io.trainyard.desktop.context.UserNotifications.Kind;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.system.file.FileNames;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;

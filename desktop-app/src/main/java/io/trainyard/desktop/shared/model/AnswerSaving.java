@@ -1,9 +1,9 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.internal.file.FileNames;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.system.file.FileNames;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

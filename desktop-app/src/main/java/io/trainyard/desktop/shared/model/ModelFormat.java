@@ -1,6 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.internal.file.FileNames;
+import io.trainyard.system.file.FileNames;
 import java.util.Locale;
 
 /** The formats in which users can download a model. */

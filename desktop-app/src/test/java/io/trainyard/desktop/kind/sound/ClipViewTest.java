@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.system.sound.PlainWav;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

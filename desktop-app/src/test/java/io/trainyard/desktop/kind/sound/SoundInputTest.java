@@ -3,7 +3,6 @@ package io.trainyard.desktop.kind.sound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.desktop.WindowThread;
@@ -13,6 +12,7 @@ import io.trainyard.desktop.kind.Questions;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
+import io.trainyard.system.sound.PlainWav;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.system.sound.PlainWav;
 import java.util.Collections;
 import java.util.List;
 import javafx.scene.Node;

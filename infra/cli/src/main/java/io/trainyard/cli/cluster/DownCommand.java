@@ -2,8 +2,6 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.terminal.Console;
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.DowntimeFile;
@@ -17,6 +15,8 @@ import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.FormerData;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

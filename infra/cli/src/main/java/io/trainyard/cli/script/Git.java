@@ -1,8 +1,8 @@
 package io.trainyard.cli.script;
 
 import io.trainyard.cli.command.UsageException;
-import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.contract.internal.queue.Programs;
+import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.script.queue.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.trainyard.cli.script;
 
 import io.trainyard.cli.terminal.ShutdownHook;
-import io.trainyard.contract.internal.script.ScriptHost;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.localcluster.install.SystemRequirements;
+import io.trainyard.system.script.ScriptHost;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

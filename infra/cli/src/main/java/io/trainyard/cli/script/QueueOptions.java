@@ -2,10 +2,10 @@ package io.trainyard.cli.script;
 
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.system.file.PatientFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

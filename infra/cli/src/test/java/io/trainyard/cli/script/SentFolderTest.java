@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.script.queue.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.trainyard.localcluster.awake;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.ComputerList;
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
 import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.running.MasterQuery;
 import io.trainyard.localcluster.sharing.JoinedCluster;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package io.trainyard.localcluster.certificate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.contract.internal.tls.Fingerprint;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.install.JavaInstallation;
 import io.trainyard.localcluster.install.ServiceJava;
+import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.tls.Fingerprint;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

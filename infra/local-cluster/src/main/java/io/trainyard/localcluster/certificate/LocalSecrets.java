@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.certificate;
 
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

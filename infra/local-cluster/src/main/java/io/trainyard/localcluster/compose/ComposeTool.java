@@ -2,8 +2,8 @@ package io.trainyard.localcluster.compose;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.system.script.queue.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.system.file.LockFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

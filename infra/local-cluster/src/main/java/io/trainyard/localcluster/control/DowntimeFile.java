@@ -1,14 +1,14 @@
 package io.trainyard.localcluster.control;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.DiskSync;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.BackupCommit;
 import io.trainyard.localcluster.storage.Commit;
 import io.trainyard.localcluster.storage.RestoreCommit;
+import io.trainyard.system.file.DiskSync;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,12 +1,12 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.mode.MoveCommit;
 import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.storage.Commit;
 import io.trainyard.localcluster.storage.Job;
+import io.trainyard.system.file.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

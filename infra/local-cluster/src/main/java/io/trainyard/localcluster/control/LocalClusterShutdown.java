@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.process.OrphanProcessCleanup;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.system.script.queue.ScriptWorkspaces;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;

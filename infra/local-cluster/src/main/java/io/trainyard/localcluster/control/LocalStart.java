@@ -1,7 +1,5 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.contract.internal.converter.SearchPath;
-import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.RedisBinary;
@@ -10,6 +8,8 @@ import io.trainyard.localcluster.mode.StartPlan;
 import io.trainyard.localcluster.process.StartLog;
 import io.trainyard.localcluster.running.OnDemandWorker;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.system.converter.SearchPath;
+import io.trainyard.system.file.LockFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

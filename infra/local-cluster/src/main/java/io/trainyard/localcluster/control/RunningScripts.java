@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.script.queue.ScriptWorkspaces;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
@@ -10,6 +9,7 @@ import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.Installation.Program;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.launch.ThreadLimit;
+import io.trainyard.system.file.PatientFiles;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

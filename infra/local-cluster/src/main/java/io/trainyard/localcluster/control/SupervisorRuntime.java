@@ -1,6 +1,5 @@
 package io.trainyard.localcluster.control;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.awake.StayAwake;
@@ -19,6 +18,7 @@ import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.StartFailure;
 import io.trainyard.localcluster.supervise.SupervisorThread.Snapshot;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.data;
 
-import io.trainyard.contract.internal.file.DiskSync;
+import io.trainyard.system.file.DiskSync;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.trainyard.localcluster.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.Topology;
@@ -11,6 +10,7 @@ import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.Secrets;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

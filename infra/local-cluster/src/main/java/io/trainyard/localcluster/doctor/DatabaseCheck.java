@@ -2,8 +2,6 @@ package io.trainyard.localcluster.doctor;
 
 import io.trainyard.contract.cluster.DatabaseReport;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
@@ -13,6 +11,8 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.launch.NativeCheckLaunchConfig;
 import io.trainyard.localcluster.running.LocalCluster;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.doctor;
 
-import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
 import io.trainyard.localcluster.install.ClassPath;
 import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.Installation.Program;
+import io.trainyard.system.converter.InstallCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,5 @@
 package io.trainyard.localcluster.doctor;
 
-import io.trainyard.contract.internal.converter.ConverterProgram;
-import io.trainyard.contract.internal.converter.HeifConverter;
-import io.trainyard.contract.internal.converter.InstallCommand;
-import io.trainyard.contract.internal.converter.SearchPath;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -19,6 +15,10 @@ import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.mode.NetworkDrive;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.system.converter.ConverterProgram;
+import io.trainyard.system.converter.HeifConverter;
+import io.trainyard.system.converter.InstallCommand;
+import io.trainyard.system.converter.SearchPath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

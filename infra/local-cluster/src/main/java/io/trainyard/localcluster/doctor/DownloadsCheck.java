@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.doctor;
 
 import io.trainyard.contract.dataset.MnistFileName;
-import io.trainyard.contract.download.DownloadException;
-import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.WeightsFile;
 import io.trainyard.localcluster.install.JavaDownload;
+import io.trainyard.system.download.DownloadException;
+import io.trainyard.system.download.Downloader;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

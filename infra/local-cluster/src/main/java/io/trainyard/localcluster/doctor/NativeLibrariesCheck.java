@@ -2,10 +2,10 @@ package io.trainyard.localcluster.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
 import io.trainyard.localcluster.home.NativeFolder;
 import io.trainyard.localcluster.launch.NativeCheckLaunchConfig;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.trainyard.localcluster.doctor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.trainyard.localcluster.home;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.OwnerOnly;
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.OwnerOnly;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.home;
 
-import io.trainyard.contract.internal.file.OwnerOnly;
+import io.trainyard.system.file.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

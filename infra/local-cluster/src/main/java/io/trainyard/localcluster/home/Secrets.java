@@ -2,8 +2,8 @@ package io.trainyard.localcluster.home;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.contract.internal.tls.Fingerprint;
 import io.trainyard.contract.team.Person;
+import io.trainyard.system.tls.Fingerprint;
 import java.security.SecureRandom;
 import java.util.Base64;
 

@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.home;
 
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.queue.ScriptWorkspaces;
 import io.trainyard.contract.internal.supervisor.ServiceReport;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.script.queue.ScriptWorkspaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

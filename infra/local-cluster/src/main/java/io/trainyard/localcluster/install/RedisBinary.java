@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.install;
 
-import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.script.queue.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;

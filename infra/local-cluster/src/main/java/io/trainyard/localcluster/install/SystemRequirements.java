@@ -1,10 +1,10 @@
 package io.trainyard.localcluster.install;
 
-import io.trainyard.contract.download.Download;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.system.download.Download;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.join;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.compose.ComposeContainer;
 import io.trainyard.localcluster.compose.ComposeFolder;
 import io.trainyard.localcluster.compose.ComposeTool;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

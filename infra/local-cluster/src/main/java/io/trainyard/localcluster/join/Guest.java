@@ -2,7 +2,6 @@ package io.trainyard.localcluster.join;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterShutdown;
@@ -21,6 +20,7 @@ import io.trainyard.localcluster.sharing.JoinException.Obstacle;
 import io.trainyard.localcluster.sharing.JoinToken;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.sharing.JoinedHome;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.trainyard.localcluster.launch;
 
-import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
@@ -8,6 +7,7 @@ import io.trainyard.localcluster.data.DataLayoutFingerprint;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
 import io.trainyard.localcluster.install.Installation.Program;
 import io.trainyard.localcluster.port.PortGuard;
+import io.trainyard.system.file.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

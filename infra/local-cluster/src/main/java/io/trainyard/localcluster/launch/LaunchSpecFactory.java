@@ -1,12 +1,12 @@
 package io.trainyard.localcluster.launch;
 
-import io.trainyard.contract.internal.converter.SearchPath;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.port.PortAllocator;
 import io.trainyard.localcluster.process.LaunchSpec;
+import io.trainyard.system.converter.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

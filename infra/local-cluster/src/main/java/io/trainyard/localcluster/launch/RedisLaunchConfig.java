@@ -1,10 +1,10 @@
 package io.trainyard.localcluster.launch;
 
-import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.install.RedisBinary;
+import io.trainyard.system.file.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

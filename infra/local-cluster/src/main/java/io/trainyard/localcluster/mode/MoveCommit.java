@@ -1,13 +1,13 @@
 package io.trainyard.localcluster.mode;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.DiskSync;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.DiskSync;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

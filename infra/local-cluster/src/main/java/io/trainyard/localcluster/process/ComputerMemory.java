@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.process;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.trainyard.contract.internal.file.ProcFiles;
 import io.trainyard.localcluster.install.SystemRequirements;
+import io.trainyard.system.file.ProcFiles;
 import java.lang.management.ManagementFactory;
 
 /**

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.process;
 
-import io.trainyard.contract.internal.file.ProcFiles;
+import io.trainyard.system.file.ProcFiles;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

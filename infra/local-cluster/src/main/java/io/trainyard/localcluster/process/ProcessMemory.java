@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.process;
 
-import io.trainyard.contract.internal.file.ProcFiles;
 import io.trainyard.localcluster.windows.Kernel32;
+import io.trainyard.system.file.ProcFiles;
 import java.util.OptionalLong;
 
 /** Measures the memory that a process uses. Thread-safe. */

@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.process;
 
-import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.localcluster.install.SystemRequirements;
+import io.trainyard.system.script.queue.Programs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.process;
 
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

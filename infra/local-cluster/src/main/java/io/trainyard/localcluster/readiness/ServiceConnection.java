@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.readiness;
 
-import io.trainyard.contract.port.PortOwners;
 import io.trainyard.localcluster.sharing.Relay;
+import io.trainyard.system.port.PortOwners;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -2,8 +2,6 @@ package io.trainyard.localcluster.running;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
@@ -21,6 +19,8 @@ import io.trainyard.localcluster.mode.MoveProgress;
 import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.StartedProcessesFile;
 import io.trainyard.localcluster.supervise.StartFailure;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

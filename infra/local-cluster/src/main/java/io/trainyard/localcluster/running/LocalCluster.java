@@ -1,9 +1,5 @@
 package io.trainyard.localcluster.running;
 
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.file.OwnerOnly;
-import io.trainyard.contract.internal.file.PatientFiles;
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
@@ -28,6 +24,10 @@ import io.trainyard.localcluster.process.OrphanProcessCleanup;
 import io.trainyard.localcluster.process.StartedProcessesFile;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.supervise.SupervisorThread;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.file.OwnerOnly;
+import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.running;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

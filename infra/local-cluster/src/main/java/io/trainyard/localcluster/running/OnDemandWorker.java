@@ -1,10 +1,10 @@
 package io.trainyard.localcluster.running;
 
-import io.trainyard.contract.internal.queue.ScriptWorkspace;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
+import io.trainyard.system.script.queue.ScriptWorkspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;

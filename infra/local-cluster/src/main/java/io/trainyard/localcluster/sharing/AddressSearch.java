@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.port.PortAllocator;
+import io.trainyard.system.tls.PinnedCertificate;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;

@@ -1,11 +1,11 @@
 package io.trainyard.localcluster.sharing;
 
 import io.trainyard.contract.api.Version;
-import io.trainyard.contract.internal.file.Digests;
-import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.localcluster.sharing.GatewayRequest.Action;
+import io.trainyard.system.file.Digests;
+import io.trainyard.system.tls.PinnedCertificate;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

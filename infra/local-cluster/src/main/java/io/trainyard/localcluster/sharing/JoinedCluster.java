@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.sharing;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.home.PrivateFile;
+import io.trainyard.system.tls.PinnedCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.port.PortGuard;
+import io.trainyard.system.tls.PinnedCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,7 +1,7 @@
 package io.trainyard.localcluster.storage;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.trainyard.localcluster.storage;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.storage.BackupSource.Entry;
+import io.trainyard.system.file.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.storage;
 
-import io.trainyard.contract.download.Download;
+import io.trainyard.system.download.Download;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -1,12 +1,12 @@
 package io.trainyard.localcluster.storage;
 
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.DowntimeFile;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

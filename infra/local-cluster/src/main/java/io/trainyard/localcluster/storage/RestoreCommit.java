@@ -1,13 +1,13 @@
 package io.trainyard.localcluster.storage;
 
-import io.trainyard.contract.internal.file.DiskSync;
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.DiskSync;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

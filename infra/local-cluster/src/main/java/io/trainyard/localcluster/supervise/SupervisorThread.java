@@ -1,15 +1,15 @@
 package io.trainyard.localcluster.supervise;
 
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.file.LockFile;
-import io.trainyard.contract.internal.queue.ScriptWorkspaces;
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.launch.LocalClusterConfig;
 import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.ServiceLogFile;
 import io.trainyard.localcluster.process.ServiceProcess;
 import io.trainyard.localcluster.readiness.ReadinessCheck;
+import io.trainyard.system.file.LockFile;
+import io.trainyard.system.script.queue.ScriptWorkspaces;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

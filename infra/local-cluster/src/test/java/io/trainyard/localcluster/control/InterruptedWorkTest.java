@@ -6,7 +6,6 @@ import static io.trainyard.localcluster.storage.Homes.filesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.Backup;
@@ -14,6 +13,7 @@ import io.trainyard.localcluster.storage.FormerData;
 import io.trainyard.localcluster.storage.Homes;
 import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.storage.Restore;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

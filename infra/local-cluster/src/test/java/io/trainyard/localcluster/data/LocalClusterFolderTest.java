@@ -2,8 +2,8 @@ package io.trainyard.localcluster.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.system.file.PatientFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -3,12 +3,12 @@ package io.trainyard.localcluster.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.trainyard.contract.internal.converter.InstallCommand;
 import io.trainyard.localcluster.doctor.TrialProcess.Outcome;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaInstallation;
+import io.trainyard.system.converter.InstallCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

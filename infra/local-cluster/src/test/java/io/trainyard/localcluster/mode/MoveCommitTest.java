@@ -3,11 +3,11 @@ package io.trainyard.localcluster.mode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.InterruptedWork;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.process.ProcessIdentity;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.trainyard.localcluster.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.trainyard.contract.internal.file.LockFile;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.file.LockFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;

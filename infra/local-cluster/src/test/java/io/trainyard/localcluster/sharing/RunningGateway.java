@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.system.tls.PinnedCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

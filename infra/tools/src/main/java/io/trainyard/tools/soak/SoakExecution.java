@@ -7,7 +7,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.stream.EventStream;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

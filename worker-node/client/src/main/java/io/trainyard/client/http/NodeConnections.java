@@ -1,8 +1,8 @@
 package io.trainyard.client.http;
 
 import io.trainyard.client.ClientConfig;
-import io.trainyard.contract.internal.http.HttpAttempt;
-import io.trainyard.contract.internal.tls.PinnedCertificate;
+import io.trainyard.system.http.HttpAttempt;
+import io.trainyard.system.tls.PinnedCertificate;
 import java.util.concurrent.TimeUnit;
 import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;

@@ -2,7 +2,7 @@ package io.trainyard.client.http;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.port.PortOwners;
+import io.trainyard.system.port.PortOwners;
 import java.io.IOException;
 import java.net.URI;
 import java.net.UnknownHostException;

@@ -6,7 +6,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.port.PortOwners;
+import io.trainyard.system.port.PortOwners;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

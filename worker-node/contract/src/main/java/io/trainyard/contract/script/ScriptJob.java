@@ -1,7 +1,6 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.trainyard.contract.internal.script.Secrets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,6 @@ package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.script.Secrets;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package io.trainyard.data.array;
 
-import io.trainyard.contract.internal.file.IdxFileSet;
 import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.idx.IdxDatasetReader;
@@ -9,6 +8,7 @@ import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.system.file.IdxFileSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

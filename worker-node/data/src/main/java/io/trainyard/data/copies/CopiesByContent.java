@@ -1,6 +1,6 @@
 package io.trainyard.data.copies;
 
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.threads.ComputeThreads;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.trainyard.data.copies;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SplitKind;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.origin.OriginFile;
 import io.trainyard.data.split.DuplicateItems;

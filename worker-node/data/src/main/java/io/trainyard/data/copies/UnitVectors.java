@@ -2,7 +2,7 @@ package io.trainyard.data.copies;
 
 import java.util.List;
 
-final class UnitVectors {
+public final class UnitVectors {
   /** A shorter vector has only rounding errors. */
   private static final double SHORTEST = 1e-3;
 
@@ -23,7 +23,7 @@ final class UnitVectors {
    * Makes a vector orthogonal to these unit vectors and gives it the length 1 or 0, in place
    * (Gram-Schmidt).
    */
-  static float[] normalised(float[] vector, List<float[]> basis) {
+  public static float[] normalised(float[] vector, List<float[]> basis) {
     for (float[] other : basis) {
       float shared = dot(vector, other);
       for (int i = 0; i < vector.length; i++) {

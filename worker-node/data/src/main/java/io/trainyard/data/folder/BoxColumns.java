@@ -1,7 +1,6 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.data.annotation.BoxForm;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.tags.TagSurvey;
 import java.util.List;
 import java.util.Set;

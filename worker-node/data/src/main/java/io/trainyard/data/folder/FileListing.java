@@ -5,7 +5,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitName;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.table.predict.TableRows;

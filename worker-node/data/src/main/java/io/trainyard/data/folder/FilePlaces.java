@@ -17,7 +17,7 @@ import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.LeftOutFiles;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.column.IdName;

@@ -9,7 +9,7 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.archive.SplitName;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.tags.FlagColumns;

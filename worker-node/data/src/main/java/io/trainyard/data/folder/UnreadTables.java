@@ -4,7 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.staging.DatasetErrors;
 import java.util.ArrayList;
 import java.util.List;

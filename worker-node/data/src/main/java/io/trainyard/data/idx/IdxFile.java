@@ -1,6 +1,6 @@
 package io.trainyard.data.idx;
 
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.PatientFiles;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;

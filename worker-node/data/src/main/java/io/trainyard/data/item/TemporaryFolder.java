@@ -1,6 +1,6 @@
 package io.trainyard.data.item;
 
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.PatientFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,13 +1,13 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
-import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.PendingPicture;
 import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.system.converter.HeifFile;
 import java.io.IOException;
 import java.util.OptionalInt;
 

@@ -1,6 +1,6 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.picture.file.PendingPicture;
 import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.PictureDecoder;

@@ -20,7 +20,7 @@ public final class PaddedPicture {
   }
 
   /** Returns the largest size with the picture's proportions that fits into the item. */
-  static PictureSize scaledSize(PictureSize picture, PictureSize item) {
+  public static PictureSize scaledSize(PictureSize picture, PictureSize item) {
     double scale =
         Math.min(
             (double) item.rows() / picture.rows(), (double) item.columns() / picture.columns());

@@ -2,7 +2,6 @@ package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PictureColumns;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.kind.DataReader;
@@ -21,6 +20,7 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.column.ColumnsBesidePictures;
+import io.trainyard.system.converter.HeifConverter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -17,9 +17,9 @@ import org.apache.commons.io.function.IORunnable;
  * Reads the pictures that it visits on all free threads, and passes the results on in their order,
  * on the calling thread. Not thread-safe.
  */
-final class PictureBatches<P, T> implements IOConsumer<P> {
+public final class PictureBatches<P, T> implements IOConsumer<P> {
   /** With this many, threads seldom wait for the last picture of a batch. */
-  static final int MAX_PICTURES = 256;
+  public static final int MAX_PICTURES = 256;
 
   private final IntSupplier batchSize;
   private final Reader<P, T> reader;
@@ -28,11 +28,11 @@ final class PictureBatches<P, T> implements IOConsumer<P> {
   private final List<P> waiting = new ArrayList<>();
 
   /** Runs on any thread. */
-  interface Reader<P, T> {
+  public interface Reader<P, T> {
     T read(P picture) throws IOException, UnreadablePictureException;
   }
 
-  PictureBatches(
+  public PictureBatches(
       IntSupplier batchSize,
       Reader<P, T> reader,
       IOBiConsumer<P, T> receiver,
@@ -66,7 +66,7 @@ final class PictureBatches<P, T> implements IOConsumer<P> {
     }
   }
 
-  void readAll(List<P> pictures) throws IOException {
+  public void readAll(List<P> pictures) throws IOException {
     for (P picture : pictures) {
       accept(picture);
     }

@@ -1,7 +1,6 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.folder.FileKind;
 import io.trainyard.data.folder.FileStaging;
@@ -15,6 +14,7 @@ import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.system.converter.HeifConverter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

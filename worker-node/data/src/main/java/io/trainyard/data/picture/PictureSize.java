@@ -1,7 +1,7 @@
 package io.trainyard.data.picture;
 
 /** The size of a picture in pixels. */
-record PictureSize(int rows, int columns) {
+public record PictureSize(int rows, int columns) {
   @Override
   public String toString() {
     return rows + "x" + columns;

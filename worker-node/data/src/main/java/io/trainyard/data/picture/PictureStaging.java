@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Brings pictures to one size, stages them, and finds out how they are prepared. */
-final class PictureStaging {
+public final class PictureStaging {
   static final Fit FIT = Fit.PAD;
 
   private static final long BATCH_BYTES = 16L << 20;
@@ -51,7 +51,7 @@ final class PictureStaging {
   private boolean coloured;
   private boolean lightOnDark = true;
 
-  PictureStaging(FileStaging files, UploadOptions options) {
+  public PictureStaging(FileStaging files, UploadOptions options) {
     this.files = files;
     this.options = options;
     Integer rows = options.rows();
@@ -64,7 +64,7 @@ final class PictureStaging {
    *
    * @return a note if the brightness changes
    */
-  Optional<String> prepareFor(PendingPictures archive) throws IOException {
+  public Optional<String> prepareFor(PendingPictures archive) throws IOException {
     if (size == null) {
       size = ItemSizeChoice.choose(archive).orElse(null);
     }
@@ -77,42 +77,42 @@ final class PictureStaging {
   }
 
   /** Chooses the size of the items for so many pictures of one size, unless the user did. */
-  void prepareFor(PictureSize own, int pictures) {
+  public void prepareFor(PictureSize own, int pictures) {
     if (size == null) {
       size = ItemSizeChoice.choose(List.of(own), pictures);
     }
   }
 
   /** Sets the size of the items, whatever the user asked for. */
-  void useSize(PictureSize chosen) {
+  public void useSize(PictureSize chosen) {
     size = chosen;
   }
 
-  PicturePreparation preparation() {
+  public PicturePreparation preparation() {
     return new PicturePreparation(FIT, white, null, null, null, null, null);
   }
 
   /** A picture in the size of the items. */
   @SuppressWarnings("ArrayRecordComponent")
-  record Fitted(
+  public record Fitted(
       byte[] pixels, PictureSize size, boolean scaled, boolean coloured, boolean lightOnDark) {}
 
   /** Returns how many pictures may be fitted before they are added. The first may set the size. */
-  int batchSize() {
+  public int batchSize() {
     return size == null ? 1 : batchSize(size);
   }
 
-  static int batchSize(PictureSize size) {
+  public static int batchSize(PictureSize size) {
     long fitting = BATCH_BYTES / RgbPixels.CHANNELS / size.rows() / size.columns();
     return (int) Math.max(1, Math.min(PictureBatches.MAX_PICTURES, fitting));
   }
 
   /** Changes nothing, so several threads may call it while no picture is added. */
-  Fitted fit(DecodedPicture decoded) {
+  public Fitted fit(DecodedPicture decoded) {
     return fit(decoded, size, options.grey());
   }
 
-  static Fitted fit(DecodedPicture decoded, @Nullable PictureSize size, boolean grey) {
+  public static Fitted fit(DecodedPicture decoded, @Nullable PictureSize size, boolean grey) {
     RgbPixels picture = decoded.pixels();
     PictureSize own = new PictureSize(picture.rows(), picture.columns());
     PictureSize used = size == null ? ItemSizeChoice.choose(List.of(own), 1) : size;
@@ -125,13 +125,13 @@ final class PictureStaging {
         !ChannelPixels.grey(item).hasLightBorder());
   }
 
-  void add(PictureArchive.Picture picture, Optional<Fitted> fitted) throws IOException {
+  public void add(PictureArchive.Picture picture, Optional<Fitted> fitted) throws IOException {
     if (fitted.isPresent()) {
       add(picture.place(), ItemOrigin.ofFile(picture.path().whole()), fitted.get());
     }
   }
 
-  void add(SplitAndClass place, ItemOrigin origin, Fitted item) throws IOException {
+  public void add(SplitAndClass place, ItemOrigin origin, Fitted item) throws IOException {
     size = item.size();
     scaled += item.scaled() ? 1 : 0;
     coloured |= item.coloured();
@@ -139,18 +139,18 @@ final class PictureStaging {
     files.add(place, item.pixels(), origin);
   }
 
-  void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {
+  public void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {
     files
         .faults()
         .add(DatasetFault.ofFile(picture.path().toString(), String.valueOf(why.getMessage())));
   }
 
-  ParsedDataset toDataset() throws IOException {
+  public ParsedDataset toDataset() throws IOException {
     return toDataset(null);
   }
 
   /** Takes the columns that the pictures came from, if they were rows. */
-  ParsedDataset toDataset(@Nullable PictureColumns table) throws IOException {
+  public ParsedDataset toDataset(@Nullable PictureColumns table) throws IOException {
     if (files.items() == 0) {
       throw files.noneReadable("pictures");
     }

@@ -1,13 +1,13 @@
 package io.trainyard.data.picture;
 
 import io.trainyard.contract.dataset.PicturePreparation;
-import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.file.HeifPictures;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.system.converter.HeifConverter;
 
 /**
  * A picture converted to an item for a prediction, in the same way as the training pictures of the

@@ -1,6 +1,6 @@
 package io.trainyard.data.recording;
 
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;

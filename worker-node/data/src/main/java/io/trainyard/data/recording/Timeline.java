@@ -1,7 +1,7 @@
 package io.trainyard.data.recording;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.GroupMembers;
 import io.trainyard.data.split.Groups;
 import java.util.ArrayList;

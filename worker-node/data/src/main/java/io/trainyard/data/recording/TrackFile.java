@@ -1,7 +1,7 @@
 package io.trainyard.data.recording;
 
 import io.trainyard.contract.dataset.SeriesSource;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.recording.folder.SensorArchive;
 import io.trainyard.data.recording.folder.TableArchive;
 import io.trainyard.data.staging.DatasetFile;

@@ -3,7 +3,7 @@ package io.trainyard.data.split;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.StagedPool;

@@ -1,9 +1,9 @@
 package io.trainyard.data.staging;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.trainyard.data.staging;
 
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

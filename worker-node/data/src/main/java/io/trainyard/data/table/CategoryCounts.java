@@ -2,7 +2,7 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.InputColumn.CategoryInput;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.column.CellShape.Form;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.ColumnPreview;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.column.WordSurvey;
 import java.util.Arrays;
 import java.util.Comparator;

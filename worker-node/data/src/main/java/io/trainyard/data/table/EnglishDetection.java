@@ -1,6 +1,6 @@
 package io.trainyard.data.table;
 
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.trainyard.contract.dataset.CellPart;
 import io.trainyard.contract.dataset.CellPart.Kind;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.cell.CellParts;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -12,7 +12,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.heuristics.AskedColumns;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.kind.Upload;

@@ -9,7 +9,7 @@ import io.trainyard.contract.dataset.InputColumn.CategoryInput;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.text.BracketedNote;
-import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.heuristics.AskedColumns;
 import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnWarnings;

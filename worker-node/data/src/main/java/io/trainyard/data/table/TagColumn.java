@@ -2,7 +2,7 @@ package io.trainyard.data.table;
 
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.heuristics.AskedColumns;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnProfile;
 import io.trainyard.data.table.column.UnclearLabelException;

@@ -8,7 +8,7 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.staging.DatasetErrors;
 import java.util.ArrayList;
 import java.util.Collection;

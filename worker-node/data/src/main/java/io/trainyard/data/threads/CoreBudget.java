@@ -1,6 +1,6 @@
 package io.trainyard.data.threads;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Clock;

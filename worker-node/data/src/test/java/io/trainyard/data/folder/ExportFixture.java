@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.system.sound.PlainWav;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Caveat;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.extension.detection.score.DetectorAssessor;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;

@@ -30,7 +30,7 @@ public record DataChanges(
    * Returns a detector's predictions for one split, with the pictures and boxes of version 1.
    * Nothing counts as found in a picture that was left out, or whose first boxes are unknown.
    */
-  List<HeldOutPrediction> withFirstBoxes(List<HeldOutPrediction> newest, ItemGroups groups) {
+  public List<HeldOutPrediction> withFirstBoxes(List<HeldOutPrediction> newest, ItemGroups groups) {
     List<HeldOutPrediction> first = new ArrayList<>();
     for (HeldOutPrediction item : newest) {
       int position = groups.position(item.split(), item.index());
@@ -53,7 +53,7 @@ public record DataChanges(
         place.split(), place.index(), label.length == 0 ? place.label() : label, new float[0]);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return firstLabels.isEmpty() && added.isEmpty() && leftOut.isEmpty();
   }
 }

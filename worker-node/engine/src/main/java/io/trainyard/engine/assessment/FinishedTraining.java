@@ -33,7 +33,7 @@ public record FinishedTraining(
   /** This many multiplications take no noticeable time, so they are allowed after any run. */
   private static final double FREE_MULTIPLICATIONS = 1e9;
 
-  ModelProvenance provenance() {
+  public ModelProvenance provenance() {
     return model.provenance();
   }
 
@@ -45,7 +45,7 @@ public record FinishedTraining(
     return model.networks().size() > 1;
   }
 
-  long trainedItemCount() {
+  public long trainedItemCount() {
     return job.trainedSplits().stream().mapToLong(split -> job.split(split).items()).sum();
   }
 
@@ -53,7 +53,7 @@ public record FinishedTraining(
     return job.groups().isConfirmed(position.split(), position.index());
   }
 
-  int groupOf(ItemPosition position) {
+  public int groupOf(ItemPosition position) {
     return job.groups().groupOf(position.split(), position.index());
   }
 

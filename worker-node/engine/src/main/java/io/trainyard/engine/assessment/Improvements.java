@@ -30,11 +30,11 @@ public final class Improvements {
             null));
   }
 
-  static String outcome(double low, double high) {
+  public static String outcome(double low, double high) {
     return low > 0 ? Improvement.BETTER : high < 0 ? Improvement.WORSE : Improvement.WITHIN_NOISE;
   }
 
-  static Improvement addTo(Improvement improvement) {
+  public static Improvement addTo(Improvement improvement) {
     return new Improvement(
         improvement.outcome(),
         improvement.sinceRunId(),

@@ -1,11 +1,11 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.MemberScore;
+import io.trainyard.engine.model.trees.BlendedTrees;
+import io.trainyard.engine.model.trees.TreeKind;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.engine.trees.BlendedTrees;
-import io.trainyard.engine.trees.TreeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -21,7 +21,8 @@ public final class PairedComparison {
   private static final double MOSTLY_MISTAKES = 0.8;
 
   /** The z-score of a 95 % interval, widened because each prediction also depends on a training. */
-  static final double Z_SCORE = 1.96 * Math.sqrt(ConfidenceIntervalEstimator.FOLD_DEPENDENCE);
+  public static final double Z_SCORE =
+      1.96 * Math.sqrt(ConfidenceIntervalEstimator.FOLD_DEPENDENCE);
 
   private final ScoreMetric metric;
   private final StoredPredictions before;

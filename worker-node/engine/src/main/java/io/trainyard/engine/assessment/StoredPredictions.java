@@ -44,7 +44,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
       List<Double> answer,
       ScoredPrediction.@Nullable ClassPrediction judged) {}
 
-  static StoredPredictions of(TrainingJob job, List<ScoredPrediction> judged) {
+  public static StoredPredictions of(TrainingJob job, List<ScoredPrediction> judged) {
     ScoreMetric metric = job.layout().target().metric();
     boolean twoClasses = metric == ScoreMetric.ACCURACY && job.layout().target().classCount() == 2;
     ItemGroups groups = job.groups();

@@ -1,7 +1,6 @@
 package io.trainyard.engine.checkpoint;
 
 import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
@@ -10,6 +9,7 @@ import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingSnapshot;
+import io.trainyard.system.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -9,13 +9,13 @@ import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.detection.DetectionKind;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.forecast.ForecastKind;
+import io.trainyard.engine.extension.detection.DetectionKind;
+import io.trainyard.engine.extension.forecast.ForecastKind;
+import io.trainyard.engine.extension.sound.SoundKind;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.picture.PictureKind;
 import io.trainyard.engine.recording.RecordingKind;
-import io.trainyard.engine.sound.SoundKind;
 import io.trainyard.engine.table.TableKind;
 import org.jspecify.annotations.Nullable;
 

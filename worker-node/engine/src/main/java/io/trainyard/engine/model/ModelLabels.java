@@ -2,11 +2,11 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.engine.detection.DetectionTarget;
-import io.trainyard.engine.detection.export.DetectionExport;
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.label.ClassificationExport;
 import io.trainyard.engine.export.label.RegressionExport;
+import io.trainyard.engine.extension.detection.DetectionTarget;
+import io.trainyard.engine.extension.detection.export.DetectionExport;
 import io.trainyard.engine.tags.MultiLabelExport;
 import io.trainyard.engine.tags.MultiLabelTarget;
 import io.trainyard.engine.targets.ClassificationTarget;

@@ -2,8 +2,8 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.engine.model.trees.BlendedTrees;
 import io.trainyard.engine.novelty.NoveltyDetector;
-import io.trainyard.engine.trees.BlendedTrees;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.engine.archive.StoredZipWriter;
-import io.trainyard.engine.trees.BlendedTrees;
-import io.trainyard.engine.trees.TreeEnsemble;
-import io.trainyard.engine.trees.TreeKind;
+import io.trainyard.engine.model.trees.BlendedTrees;
+import io.trainyard.engine.model.trees.TreeEnsemble;
+import io.trainyard.engine.model.trees.TreeKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

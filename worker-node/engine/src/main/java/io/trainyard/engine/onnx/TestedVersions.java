@@ -1,8 +1,8 @@
 package io.trainyard.engine.onnx;
 
 import com.samskivert.mustache.Mustache;
-import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.engine.export.Templates;
+import io.trainyard.system.file.Resources;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -8,7 +8,7 @@ import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.ItemGroups;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.detection.score.DetectorScores;
+import io.trainyard.engine.extension.detection.score.DetectorScores;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import java.util.List;
 import java.util.Map;

@@ -16,6 +16,7 @@ import io.trainyard.contract.score.Improvement;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.extension.detection.score.DetectorComparison;
 import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;

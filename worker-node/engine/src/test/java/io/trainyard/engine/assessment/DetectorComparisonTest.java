@@ -7,6 +7,7 @@ import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.extension.detection.score.DetectorComparison;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

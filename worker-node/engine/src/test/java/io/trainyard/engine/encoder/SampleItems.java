@@ -2,10 +2,10 @@ package io.trainyard.engine.encoder;
 
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
-import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.TestModels;
+import io.trainyard.system.sound.PlainWav;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;

@@ -10,7 +10,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.trees.BlendedTrees;
+import io.trainyard.engine.model.trees.BlendedTrees;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;

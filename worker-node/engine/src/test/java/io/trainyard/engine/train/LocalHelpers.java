@@ -2,7 +2,7 @@ package io.trainyard.engine.train;
 
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.parallel.AveragedState;
+import io.trainyard.engine.train.merging.AveragedState;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;

@@ -1,8 +1,8 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.engine.train.blend.TreeBlend;
-import io.trainyard.engine.train.blend.TreeTrainer;
-import io.trainyard.engine.trees.TreeEnsemble;
+import io.trainyard.engine.extension.trees.blend.TreeBlend;
+import io.trainyard.engine.extension.trees.blend.TreeTrainer;
+import io.trainyard.engine.model.trees.TreeEnsemble;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.system.download.Downloader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,8 +3,8 @@ package io.trainyard.node.download;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.contract.download.Download;
-import io.trainyard.contract.download.DownloadException;
+import io.trainyard.system.download.Download;
+import io.trainyard.system.download.DownloadException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.trainyard.node.download;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.download.Download;
-import io.trainyard.contract.download.Downloader;
+import io.trainyard.system.download.Download;
+import io.trainyard.system.download.Downloader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

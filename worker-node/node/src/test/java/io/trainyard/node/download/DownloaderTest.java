@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.trainyard.contract.download.Download;
-import io.trainyard.contract.download.Downloader;
-import io.trainyard.contract.download.Patience;
+import io.trainyard.system.download.Download;
+import io.trainyard.system.download.Downloader;
+import io.trainyard.system.download.Patience;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

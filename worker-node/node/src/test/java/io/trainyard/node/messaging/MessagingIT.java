@@ -23,6 +23,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
+import io.trainyard.node.health.LogDiagnostics;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;

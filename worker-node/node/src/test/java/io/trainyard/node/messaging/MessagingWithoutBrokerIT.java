@@ -10,6 +10,7 @@ import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.topic.Topics;
+import io.trainyard.node.health.LogDiagnostics;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.store.kafka.KafkaTestBroker;
 import io.trainyard.store.testing.RealServices;

@@ -2,10 +2,10 @@ package io.trainyard.node.simulation;
 
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
-import io.trainyard.node.master.dispatch.DatasetReadiness;
-import io.trainyard.node.master.dispatch.MasterCore;
-import io.trainyard.node.master.dispatch.MasterDependencies;
-import io.trainyard.node.master.dispatch.WeightsReadiness;
+import io.trainyard.node.master.MasterCore;
+import io.trainyard.node.master.MasterDependencies;
+import io.trainyard.node.master.assignment.DatasetReadiness;
+import io.trainyard.node.master.assignment.WeightsReadiness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.trainyard.node.simulation;
 
-import io.trainyard.engine.train.parallel.AveragedState;
+import io.trainyard.engine.train.merging.AveragedState;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShardMetrics;
 import io.trainyard.engine.train.parallel.ShardTrainer;

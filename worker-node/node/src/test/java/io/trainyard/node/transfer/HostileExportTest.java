@@ -11,7 +11,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.transfer.ExportIndex;
-import io.trainyard.node.master.ModelResolver;
+import io.trainyard.node.lookup.ModelResolver;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -7,7 +7,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.engine.model.ModelFile;
-import io.trainyard.node.master.ModelResolver;
+import io.trainyard.node.lookup.ModelResolver;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import java.io.IOException;

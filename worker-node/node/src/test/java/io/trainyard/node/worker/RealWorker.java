@@ -1,15 +1,14 @@
 package io.trainyard.node.worker;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.trainyard.contract.download.Downloader;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.cache.BlobCache;
-import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
+import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.helper.ComputerNames;
 import io.trainyard.node.messaging.TelemetrySender;
@@ -18,6 +17,7 @@ import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.embedded.EmbeddedStores;
 import io.trainyard.store.table.DatasetTable;
+import io.trainyard.system.download.Downloader;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;

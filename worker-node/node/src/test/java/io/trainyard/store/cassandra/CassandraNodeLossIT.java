@@ -11,7 +11,7 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.LogLine;
-import io.trainyard.node.dataset.DatasetCatalog;
+import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;

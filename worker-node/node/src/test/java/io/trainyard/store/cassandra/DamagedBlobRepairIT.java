@@ -14,7 +14,7 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.dataset.DatasetCatalog;
+import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;

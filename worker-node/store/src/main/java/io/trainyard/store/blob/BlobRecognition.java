@@ -1,7 +1,7 @@
 package io.trainyard.store.blob;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.file.Digests;
+import io.trainyard.system.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

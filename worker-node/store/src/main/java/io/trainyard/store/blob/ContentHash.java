@@ -1,6 +1,6 @@
 package io.trainyard.store.blob;
 
-import io.trainyard.contract.internal.file.Digests;
+import io.trainyard.system.file.Digests;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.trainyard.store.cache;
 
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

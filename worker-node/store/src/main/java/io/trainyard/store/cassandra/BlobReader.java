@@ -1,7 +1,6 @@
 package io.trainyard.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
@@ -9,6 +8,7 @@ import io.trainyard.store.blob.EncodedBlob;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
 import io.trainyard.store.cassandra.session.SlowStoreRetry;
+import io.trainyard.system.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
 package io.trainyard.store.cassandra;
 
-import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.store.blob.BlobCompression;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.EncodedBlob;
+import io.trainyard.system.file.Digests;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

@@ -1,10 +1,10 @@
 package io.trainyard.store.embedded;
 
-import io.trainyard.contract.internal.file.DiskSync;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.embedded.Database.Durability;
+import io.trainyard.system.file.DiskSync;
+import io.trainyard.system.file.PatientFiles;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.FileOutputStream;

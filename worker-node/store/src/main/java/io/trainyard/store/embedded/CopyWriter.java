@@ -1,7 +1,7 @@
 package io.trainyard.store.embedded;
 
-import io.trainyard.contract.internal.file.DiskSync;
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.DiskSync;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

@@ -2,8 +2,8 @@ package io.trainyard.store.embedded;
 
 import io.trainyard.contract.cluster.DatabaseReport;
 import io.trainyard.contract.cluster.DatabaseReport.State;
-import io.trainyard.contract.internal.file.DiskSync;
-import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.system.file.DiskSync;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

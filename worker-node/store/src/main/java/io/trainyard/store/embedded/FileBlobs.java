@@ -2,8 +2,6 @@ package io.trainyard.store.embedded;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.trainyard.contract.internal.file.Digests;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
@@ -13,6 +11,8 @@ import io.trainyard.store.blob.BlobStorage;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.store.blob.EncodedBlob;
 import io.trainyard.store.blob.TimestampedBlobRecord;
+import io.trainyard.system.file.Digests;
+import io.trainyard.system.file.PatientFiles;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

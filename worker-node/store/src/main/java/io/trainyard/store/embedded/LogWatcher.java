@@ -1,9 +1,9 @@
 package io.trainyard.store.embedded;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.store.embedded.RecordTable.Range;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.Partition;
+import io.trainyard.system.thread.DaemonThreads;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;

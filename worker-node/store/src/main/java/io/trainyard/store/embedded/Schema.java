@@ -3,7 +3,7 @@ package io.trainyard.store.embedded;
 import io.trainyard.contract.codec.DataFormat;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.file.Resources;
+import io.trainyard.system.file.Resources;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.trainyard.store.embedded;
 
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.store.embedded.Database.Durability;
 import io.trainyard.store.embedded.SqliteLogReader.Options;
@@ -15,6 +14,7 @@ import io.trainyard.store.log.NewRecord;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.Reading;
 import io.trainyard.store.log.RecordLog;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

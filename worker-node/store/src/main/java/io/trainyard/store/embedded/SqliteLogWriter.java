@@ -1,10 +1,10 @@
 package io.trainyard.store.embedded;
 
-import io.trainyard.contract.internal.thread.DaemonThreads;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogWriter;
 import io.trainyard.store.log.NewRecord;
 import io.trainyard.store.log.RecordLog;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

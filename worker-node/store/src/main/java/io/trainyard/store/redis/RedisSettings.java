@@ -3,7 +3,7 @@ package io.trainyard.store.redis;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.Delay;
-import io.trainyard.contract.port.PortOwners;
+import io.trainyard.system.port.PortOwners;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

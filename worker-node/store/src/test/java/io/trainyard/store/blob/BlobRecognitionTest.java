@@ -2,7 +2,7 @@ package io.trainyard.store.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.internal.file.Digests;
+import io.trainyard.system.file.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.trainyard.store.cassandra;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.store.blob.BlobCompression;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.cassandra.BlobPartTable.StoredPart;
+import io.trainyard.system.file.Digests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Instant;

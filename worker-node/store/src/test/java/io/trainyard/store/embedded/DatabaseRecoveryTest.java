@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.cluster.DatabaseReport.State;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.store.Stores;
 import io.trainyard.store.blob.BlobKind;
@@ -17,6 +16,7 @@ import io.trainyard.store.move.MoveListener;
 import io.trainyard.store.move.StoreCopy;
 import io.trainyard.store.testing.Samples;
 import io.trainyard.store.testing.TestStores;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

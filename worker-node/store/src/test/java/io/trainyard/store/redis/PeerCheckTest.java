@@ -6,7 +6,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.resource.ClientResources;
-import io.trainyard.contract.port.PortOwners;
+import io.trainyard.system.port.PortOwners;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

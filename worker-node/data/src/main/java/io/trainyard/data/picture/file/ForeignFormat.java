@@ -1,6 +1,6 @@
 package io.trainyard.data.picture.file;
 
-import io.trainyard.contract.internal.converter.HeifFile;
+import io.trainyard.system.converter.HeifFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;

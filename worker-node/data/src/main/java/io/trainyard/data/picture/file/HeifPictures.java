@@ -1,10 +1,10 @@
 package io.trainyard.data.picture.file;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.internal.converter.HeifConverter;
-import io.trainyard.contract.internal.converter.HeifConverter.Result;
-import io.trainyard.contract.internal.converter.HeifFile;
-import io.trainyard.contract.internal.converter.InstallCommand;
+import io.trainyard.system.converter.HeifConverter;
+import io.trainyard.system.converter.HeifConverter.Result;
+import io.trainyard.system.converter.HeifFile;
+import io.trainyard.system.converter.InstallCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

@@ -1,7 +1,7 @@
 package io.trainyard.data.picture.file;
 
-import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.data.picture.file.PictureDecoder.Header;
+import io.trainyard.system.converter.HeifFile;
 import java.io.IOException;
 import javax.imageio.ImageReader;
 

@@ -10,7 +10,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.heuristics.AskedColumns;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.DatasetErrors;

@@ -3,7 +3,7 @@ package io.trainyard.data.recording.folder;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
 import io.trainyard.data.archive.SplitAndClass;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.staging.ClassNumbering;
 import java.util.List;
 import java.util.Optional;

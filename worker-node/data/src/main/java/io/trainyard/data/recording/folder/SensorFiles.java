@@ -2,11 +2,11 @@ package io.trainyard.data.recording.folder;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.archive.UntrustedZipFile;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.system.file.PatientFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

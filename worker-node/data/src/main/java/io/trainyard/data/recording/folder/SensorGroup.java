@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.data.detection.AskedColumns;
+import io.trainyard.data.heuristics.AskedColumns;
 import io.trainyard.data.recording.ColumnRoles;
 import io.trainyard.data.recording.RecordingContext;
 import io.trainyard.data.recording.TrackSink;

@@ -1,6 +1,6 @@
 package io.trainyard.data.recording.sensor;
 
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package io.trainyard.data.table.column;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.contract.internal.text.GapWords;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.cell.DateCells;
 import io.trainyard.data.table.cell.NumberCells;

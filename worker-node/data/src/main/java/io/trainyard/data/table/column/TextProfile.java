@@ -1,6 +1,6 @@
 package io.trainyard.data.table.column;
 
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.cell.TextLikeness;
 

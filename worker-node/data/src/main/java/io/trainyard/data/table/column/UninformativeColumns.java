@@ -1,7 +1,7 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.file.TableLayout;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.trainyard.data.table.column;
 
 import io.trainyard.contract.internal.text.GapWords;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.cell.CellText;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;

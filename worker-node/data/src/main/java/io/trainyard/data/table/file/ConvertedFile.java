@@ -1,7 +1,6 @@
 package io.trainyard.data.table.file;
 
 import io.trainyard.contract.codec.TextEncoding;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -12,6 +11,7 @@ import io.trainyard.data.table.format.ParquetPictures;
 import io.trainyard.data.table.format.ParquetTable;
 import io.trainyard.data.table.format.ParquetTable.Part;
 import io.trainyard.data.table.format.TableLimits;
+import io.trainyard.system.file.PatientFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;

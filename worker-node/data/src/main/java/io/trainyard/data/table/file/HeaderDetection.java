@@ -1,6 +1,6 @@
 package io.trainyard.data.table.file;
 
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.table.cell.CellKind;
 import io.trainyard.data.table.cell.TextLikeness;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.trainyard.data.table.file;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.archive.UntrustedZipFile;
@@ -12,6 +11,7 @@ import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.format.ParquetPictures;
 import io.trainyard.data.table.format.ParquetTable;
 import io.trainyard.data.table.format.ParquetTable.Part;
+import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.trainyard.data.table.file;
 import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.TextColumn;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;

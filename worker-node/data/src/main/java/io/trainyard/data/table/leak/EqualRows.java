@@ -2,7 +2,7 @@ package io.trainyard.data.table.leak;
 
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.split.DuplicateItems;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;

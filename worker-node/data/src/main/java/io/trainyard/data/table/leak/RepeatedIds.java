@@ -6,7 +6,7 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.internal.text.GapWords;
-import io.trainyard.data.detection.Shares;
+import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.table.column.CodeDetection;
 import io.trainyard.data.table.column.ColumnPreviews;

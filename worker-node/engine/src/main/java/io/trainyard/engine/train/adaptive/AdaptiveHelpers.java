@@ -3,6 +3,7 @@ package io.trainyard.engine.train.adaptive;
 import io.trainyard.data.item.parts.PartSpan;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.KnownPredictions;
+import io.trainyard.engine.train.merging.ParameterServer;
 import java.util.List;
 
 /**

@@ -11,6 +11,7 @@ import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.ProgressTracker;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.engine.train.merging.ParameterServer;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.Round;

@@ -11,11 +11,11 @@ import java.util.List;
  * Joins the steps of all workers, in the order of their arrival, into the batches that the training
  * counts. So iterations and epochs have as many items as on one computer. Not thread-safe.
  */
-final class BatchAssembler {
+public final class BatchAssembler {
   private final Deque<BatchMetrics> steps = new ArrayDeque<>();
   private long items;
 
-  void add(int taskItems, ShardMetrics metrics) {
+  public void add(int taskItems, ShardMetrics metrics) {
     int count = metrics.losses().length;
     for (int step = 0; step < count; step++) {
       int size = LocalTask.itemsOfStep(taskItems, count, step);
@@ -25,7 +25,7 @@ final class BatchAssembler {
   }
 
   /** Returns the items that are trained on, and not yet taken. */
-  long items() {
+  public long items() {
     return items;
   }
 
@@ -45,7 +45,7 @@ final class BatchAssembler {
     return BatchMetrics.mean(pieces);
   }
 
-  void clear() {
+  public void clear() {
     steps.clear();
     items = 0;
   }

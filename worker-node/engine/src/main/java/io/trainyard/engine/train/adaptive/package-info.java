@@ -2,7 +2,7 @@
  * Trains one network on several computers with asynchronous local SGD, in which nobody waits for
  * the slowest one.
  *
- * <p>The owner of a run keeps the shared parameters in a {@link ParameterServer}. Each worker, the
+ * <p>The owner of a run keeps the shared parameters in a {@code ParameterServer}. Each worker, the
  * owner included, trains a copy on a {@link LocalTask} of a few steps ({@link TaskTrainer}), and
  * reports how that has changed it. The server adds a fraction of each change as it arrives.
  *
@@ -11,7 +11,7 @@
  *       through {@link AdaptiveHelpers}, which the node's package {@code helper} implements.
  *   <li>{@link ScalingRules} say how steps, learning rates and rounds follow the number of workers,
  *       and {@link Pace} applies them to the measured speeds.
- *   <li>{@link QuantizedDelta} compresses the changes, and {@link BatchAssembler} turns the
+ *   <li>{@code QuantizedDelta} compresses the changes, and {@link BatchAssembler} turns the
  *       workers' steps into the batches of the loss curve.
  * </ul>
  */

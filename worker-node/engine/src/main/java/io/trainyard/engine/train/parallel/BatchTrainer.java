@@ -14,6 +14,7 @@ import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.probe.ProbeSize;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.engine.train.merging.AveragedState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

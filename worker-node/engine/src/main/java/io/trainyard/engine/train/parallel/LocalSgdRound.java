@@ -2,6 +2,8 @@ package io.trainyard.engine.train.parallel;
 
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainableNetwork;
+import io.trainyard.engine.train.merging.AveragedState;
+import io.trainyard.engine.train.merging.ParameterAverager;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.time.Duration;

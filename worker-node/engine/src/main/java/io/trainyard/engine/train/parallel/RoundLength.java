@@ -13,7 +13,7 @@ public final class RoundLength {
   /**
    * Networks up to this size are exchanged in milliseconds, so their architecture fixes the length.
    */
-  static final long LARGE_NETWORK_PARAMETERS = 3_000_000;
+  public static final long LARGE_NETWORK_PARAMETERS = 3_000_000;
 
   /** With this cost, exchanging the network takes about a tenth of a round. */
   private static final double TARGET_ROUND_COST = 3_300;

@@ -4,6 +4,8 @@ import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.engine.train.merging.AveragedState;
+import io.trainyard.engine.train.merging.ParameterAverager;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.util.List;

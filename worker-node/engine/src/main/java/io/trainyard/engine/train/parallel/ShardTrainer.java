@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
+import io.trainyard.engine.train.merging.AveragedState;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

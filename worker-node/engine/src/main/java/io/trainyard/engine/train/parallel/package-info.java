@@ -8,7 +8,7 @@
  *
  * <ul>
  *   <li>{@link RoundTrainer} is the entry point, and {@link LocalSgdRound} runs one round with
- *       several shards. {@link ParameterAverager} computes the average.
+ *       several shards. {@code ParameterAverager} computes the average.
  *   <li>{@link ShardTrainer} trains one shard, on the owner or on a helper.
  *   <li>{@link HelperWorkers} is the owner's access to its helpers. The node's package {@code
  *       helper} implements it.

@@ -24,7 +24,7 @@ import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.adaptive.LocalTask;
-import io.trainyard.engine.train.adaptive.QuantizedDelta;
+import io.trainyard.engine.train.merging.QuantizedDelta;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.HelperMessage;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
-import io.trainyard.engine.train.adaptive.ParameterServer;
-import io.trainyard.engine.train.adaptive.QuantizedDelta;
+import io.trainyard.engine.train.merging.ParameterServer;
+import io.trainyard.engine.train.merging.QuantizedDelta;
 import io.trainyard.node.helper.HelperMessage;
 import io.trainyard.node.helper.MessageEnvelope;
 import java.lang.reflect.InvocationTargetException;

@@ -1,5 +1,0 @@
-/** Sends single HTTP requests with OkHttp, for the REST client and for downloads. */
-@NullMarked
-package io.trainyard.contract.internal.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs a user's script and reports it as a run, for the command line and for workers. */
-@NullMarked
-package io.trainyard.contract.internal.script;
-
-import org.jspecify.annotations.NullMarked;

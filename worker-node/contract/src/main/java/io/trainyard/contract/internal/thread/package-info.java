@@ -1,5 +1,0 @@
-/** Creates background threads that have a name and let the program exit. */
-@NullMarked
-package io.trainyard.contract.internal.thread;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Trust in the certificate of a shared cluster, which an invitation names by its fingerprint. */
-@NullMarked
-package io.trainyard.contract.internal.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads the boxes that labelling tools export beside pictures, and makes them labels. */
-@NullMarked
-package io.trainyard.data.annotation;
-
-import org.jspecify.annotations.NullMarked;

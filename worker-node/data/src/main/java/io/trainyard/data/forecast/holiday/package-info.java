@@ -1,5 +1,0 @@
-/** The holidays of a forecast: those of a country, and dates that the user gives. */
-@NullMarked
-package io.trainyard.data.forecast.holiday;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-/**
- * Tables of series: finding their times, reading them, and the examples that a network trains on.
- */
-package io.trainyard.data.forecast;

@@ -1,5 +1,0 @@
-/** Reshapes wide tables, named periods and plan files into one row for each series and time. */
-@NullMarked
-package io.trainyard.data.forecast.reshape;
-
-import org.jspecify.annotations.NullMarked;

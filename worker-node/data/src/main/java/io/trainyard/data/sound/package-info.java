@@ -1,5 +1,0 @@
-/** Clips of sound: reading folders of them, and new ones for predictions. */
-@NullMarked
-package io.trainyard.data.sound;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The export of a detector, whose ONNX graph ends with the final boxes. */
-@NullMarked
-package io.trainyard.engine.detection.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** Statistical forecasters that are fitted to each series separately, in milliseconds. */
-package io.trainyard.engine.forecast.classical;

@@ -1,4 +1,0 @@
-/**
- * Time series forecasting: the ensemble of forecasters, its backtests and its prediction intervals.
- */
-package io.trainyard.engine.forecast;

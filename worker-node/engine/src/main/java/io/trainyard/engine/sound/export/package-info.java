@@ -1,5 +1,0 @@
-/** The ONNX input, README parts and example programs for models of sounds. */
-@NullMarked
-package io.trainyard.engine.sound.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,172 @@
+package io.trainyard.node.master.assignment;
+
+import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.choice.ClusterThreads;
+import io.trainyard.node.config.JoinedWorkers;
+import io.trainyard.node.run.Attempt;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunPhase;
+import io.trainyard.node.run.RunRegistry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Assigns queued runs to workers. A pure function of the run registry and the heartbeats. */
+final class QueueAssignment {
+  private static final Set<Attempt.Outcome> FAILED_OUTCOMES =
+      EnumSet.of(Attempt.Outcome.EXPIRED, Attempt.Outcome.LOST, Attempt.Outcome.FAILED);
+
+  private QueueAssignment() {}
+
+  record PlannedAttempt(Run run, int attempt, Heartbeat.OfWorker worker, String datasetId) {}
+
+  /**
+   * Assigns the queued runs, in the order of the queue, to free slots.
+   *
+   * @param workers live workers whose heartbeats show their current free slots
+   * @param lookedUp whether a run waits only for a look-up. It keeps a slot meanwhile, or it would
+   *     lose its turn
+   * @param ready the dataset of a run that may start now; empty if the run must wait
+   * @param pending the event for a run that is still on its way to the journal
+   */
+  static List<PlannedAttempt> plan(
+      RunRegistry registry,
+      List<Heartbeat.OfWorker> workers,
+      Predicate<Run> lookedUp,
+      Function<Run, Optional<String>> ready,
+      Function<String, Optional<JournalEvent>> pending) {
+    Map<String, Integer> free = freeSlots(registry, workers);
+    if (free.values().stream().noneMatch(slots -> slots > 0)) {
+      return List.of();
+    }
+    ScriptPlaces scripts = new ScriptPlaces(registry, workers);
+    List<String> undecided = new ArrayList<>();
+    for (String runId : registry.queuedIds()) {
+      Optional<JournalEvent> event = pending.apply(runId);
+      if (event.isEmpty()) {
+        undecided.add(runId);
+      } else if (event.get() instanceof JournalEvent.AttemptOpened opened) {
+        free.merge(opened.worker(), -1, Integer::sum);
+        scripts.take(opened.worker(), registry.find(runId).orElseThrow());
+      }
+    }
+    List<PlannedAttempt> attempts = new ArrayList<>();
+    int kept = 0;
+    for (String runId : undecided) {
+      Run run = registry.find(runId).orElseThrow();
+      List<Heartbeat.OfWorker> idle =
+          workers.stream().filter(w -> free.getOrDefault(w.owner().workerId(), 0) > 0).toList();
+      if (free.values().stream().mapToInt(slots -> Math.max(0, slots)).sum() <= kept) {
+        break;
+      }
+      if (lookedUp.test(run)) {
+        kept++;
+        continue;
+      }
+      String dataset = ready.apply(run).orElse(null);
+      if (dataset != null) {
+        idle.stream()
+            .filter(worker -> scripts.fits(worker, run))
+            .min(workerPreference(run, busySlots(workers, free)))
+            .ifPresentOrElse(
+                worker -> {
+                  attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset));
+                  free.merge(worker.owner().workerId(), -1, Integer::sum);
+                  scripts.take(worker.owner().workerId(), run);
+                },
+                () -> scripts.keepFor(run));
+      }
+    }
+    return attempts;
+  }
+
+  /**
+   * Prefers any other worker to the one on which the last attempt failed. Next it prefers an idle
+   * computer, and among these the one with the data, which starts at once; faster ones get larger
+   * shards anyway. Last, it prefers the most free threads.
+   */
+  private static Comparator<Heartbeat.OfWorker> workerPreference(
+      Run run, Map<String, Integer> busy) {
+    String lastWorker =
+        run.lastAttempt()
+            .filter(last -> FAILED_OUTCOMES.contains(last.outcome()))
+            .map(Attempt::worker)
+            .orElse("");
+    return Comparator.<Heartbeat.OfWorker, Boolean>comparing(
+            w -> w.owner().workerId().equals(lastWorker))
+        .thenComparing(w -> runsBeside(w, busy) > 0)
+        .thenComparing(w -> runsBeside(w, busy) == 0 && isJoined(w))
+        .thenComparingDouble(w -> (runsBeside(w, busy) + 1.0) / threads(w))
+        .thenComparing(QueueAssignment::isJoined)
+        .thenComparing(w -> w.owner().workerId());
+  }
+
+  private static Map<String, Integer> busySlots(
+      List<Heartbeat.OfWorker> workers, Map<String, Integer> free) {
+    Map<String, Integer> busy = new HashMap<>();
+    workers.forEach(
+        w ->
+            busy.merge(
+                ClusterThreads.sharers(w),
+                w.slots() - free.getOrDefault(w.owner().workerId(), 0),
+                Integer::sum));
+    return busy;
+  }
+
+  private static int runsBeside(Heartbeat.OfWorker worker, Map<String, Integer> busy) {
+    return busy.getOrDefault(ClusterThreads.sharers(worker), 0);
+  }
+
+  private static int threads(Heartbeat.OfWorker worker) {
+    return Optional.ofNullable(worker.computer()).map(Computer::threads).orElse(1);
+  }
+
+  private static boolean isJoined(Heartbeat.OfWorker worker) {
+    return worker.computer() != null
+        && JoinedWorkers.include(worker.owner().workerId(), worker.computer().name());
+  }
+
+  /** Returns the free slots of the heartbeats, minus the attempts that were opened since. */
+  static Map<String, Integer> freeSlots(RunRegistry registry, List<Heartbeat.OfWorker> workers) {
+    Map<String, Integer> free = unassignedSlots(registry, workers);
+    for (Heartbeat.OfWorker worker : workers) {
+      free.computeIfPresent(
+          worker.owner().workerId(), (id, slots) -> Math.min(worker.freeSlots(), slots));
+    }
+    return free;
+  }
+
+  /** Returns the slots of each worker, minus the attempts that the registry shows on them. */
+  static Map<String, Integer> unassignedSlots(
+      RunRegistry registry, List<Heartbeat.OfWorker> workers) {
+    Map<String, Integer> taken = new HashMap<>();
+    registry.dispatchedRuns().forEach(run -> taken.merge(workerOf(run.phase()), 1, Integer::sum));
+    Map<String, Integer> free = new HashMap<>();
+    for (Heartbeat.OfWorker worker : workers) {
+      String id = worker.owner().workerId();
+      boolean current =
+          registry.incarnation(id).orElse(-1) == worker.owner().incarnation()
+              && !worker.partitions().isEmpty()
+              && !worker.withoutJournal();
+      int slots = worker.slots() - taken.getOrDefault(id, 0);
+      free.put(id, current ? slots : 0);
+    }
+    return free;
+  }
+
+  static String workerOf(RunPhase phase) {
+    if (phase instanceof RunPhase.Open open) {
+      return open.worker();
+    }
+    return phase instanceof RunPhase.Owned owned ? owned.owner().workerId() : "";
+  }
+}

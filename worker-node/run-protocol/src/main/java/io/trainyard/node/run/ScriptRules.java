@@ -1,0 +1,162 @@
+package io.trainyard.node.run;
+
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.run.PlainRunReasons;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptSummary;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.script.Secrets;
+import io.trainyard.node.run.JournalReducer.Transition;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** R14 to R16: the events of scripts. */
+final class ScriptRules {
+  static final String FAILED = "SCRIPT_FAILED";
+
+  private ScriptRules() {}
+
+  /** A script that its user has started needs no worker. Its one attempt holds its telemetry. */
+  static Run tracked(Run submitted, ScriptSpec script, Instant at) {
+    Attempt attempt =
+        Attempt.open(1, computerOf(script), at).claimed(new Owner(computerOf(script), 0));
+    return submitted
+        .with(submitted.attempts().plus(attempt))
+        .enterPhase(new RunPhase.Tracked(), at, running(script).sentence());
+  }
+
+  static CodedReason running(ScriptSpec script) {
+    return CodedReason.of(ReasonCode.SCRIPT_RUNNING, computerOf(script));
+  }
+
+  private static String computerOf(ScriptSpec script) {
+    return Objects.requireNonNullElse(script.computer(), "another computer");
+  }
+
+  static Transition apply(RunEventContext context, ScriptEvent event) {
+    ScriptView script = context.run().script();
+    if (script == null) {
+      return context.rejected("it is not the run of a script");
+    } else if (event instanceof ScriptEvent.ScriptStarted started) {
+      return start(context, started);
+    } else if (event instanceof ScriptEvent.ScriptUpdated updated) {
+      return update(context, script, updated);
+    }
+    return end(context, script, (ScriptEvent.ScriptEnded) event);
+  }
+
+  private static Transition start(RunEventContext context, ScriptEvent.ScriptStarted event) {
+    if (!context.run().isTracked()
+        || context.run().hasEnded()
+        || context.lastAttempt().started() != null) {
+      return context.ignored("it has started already");
+    }
+    Attempt attempt = context.lastAttempt();
+    var started =
+        new JournalEvent.Started(
+            event.runId(),
+            1,
+            Objects.requireNonNull(attempt.owner()),
+            0,
+            event.metrics(),
+            event.logs());
+    return context.counted(
+        context.run().withLastAttempt(attempt.started(started, context.appendedAt())));
+  }
+
+  private static Transition update(
+      RunEventContext context, ScriptView script, ScriptEvent.ScriptUpdated event) {
+    Map<String, String> config = new HashMap<>(script.config());
+    // Older versions recognised fewer secrets.
+    config.putAll(Secrets.masked(Objects.requireNonNullElse(event.config(), Map.of())));
+    Map<String, ScriptFile> files = new TreeMap<>();
+    Stream.concat(script.files().stream(), Stream.ofNullable(event.file()))
+        .forEach(file -> files.put(file.name(), file));
+    if (files.size() > ScriptLimits.MAX_FILES) {
+      return context.rejected("a run can keep at most " + ScriptLimits.MAX_FILES + " files");
+    }
+    ScriptSummary summary = Objects.requireNonNullElse(event.summary(), script.summary());
+    return context.counted(
+        context
+            .run()
+            .with(
+                new ScriptView(
+                    script.spec(),
+                    config,
+                    summary,
+                    List.copyOf(files.values()),
+                    script.exitCode(),
+                    event.unsent() == null ? script.unsent() : event.unsent())));
+  }
+
+  /** The attempt gets no last iteration, so that points count whenever they arrive. */
+  private static Transition end(
+      RunEventContext context, ScriptView script, ScriptEvent.ScriptEnded event) {
+    RunPhase phase = context.run().phase();
+    if (phase.state() != RunState.RUNNING) {
+      return context.run().hasEnded()
+          ? context.ignored("the run has ended")
+          : context.rejected("it has not started");
+    }
+    ScriptEnd end = event.end();
+    boolean requested =
+        phase instanceof RunPhase.Owned owned && owned.intent() == RunPhase.Intent.CANCEL;
+    RunState state = requested && end.state() == RunState.FAILED ? RunState.CANCELLED : end.state();
+    Run closed =
+        context
+            .withClosedAttempt(Attempt.Outcome.valueOf(state.name()), end.reason(), null)
+            .with(
+                new ScriptView(
+                    script.spec(),
+                    script.config(),
+                    script.summary(),
+                    script.files(),
+                    end.exitCode(),
+                    script.unsent()));
+    if (state == RunState.SUCCEEDED) {
+      return context.ended(closed, new RunPhase.Completed(), PlainRunReasons.SUCCEEDED);
+    } else if (state == RunState.CANCELLED) {
+      return context.cancelled(closed, requested ? null : cancellation(end.reason()));
+    }
+    RunError error = failure(event);
+    return context.ended(closed, new RunPhase.Failed(error), error.message());
+  }
+
+  private static StateExplanation cancellation(@Nullable String reason) {
+    return reason == null
+        ? StateExplanation.of(ReasonCode.SCRIPT_INTERRUPTED)
+        : new StateExplanation(reason, null);
+  }
+
+  private static RunError failure(ScriptEvent.ScriptEnded event) {
+    String given = event.end().reason();
+    CodedReason coded = event.reason();
+    if (coded == null && given != null) {
+      return RunError.of(FAILED, given);
+    }
+    int exitCode = Objects.requireNonNullElse(event.end().exitCode(), 1);
+    return failure(
+        coded != null
+            ? coded
+            : CodedReason.of(ReasonCode.SCRIPT_EXIT_CODE, Integer.toString(exitCode)));
+  }
+
+  static RunError failure(CodedReason reason) {
+    return new RunError(FAILED, reason.sentence(), null, reason);
+  }
+}

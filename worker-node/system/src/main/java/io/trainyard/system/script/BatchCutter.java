@@ -1,0 +1,212 @@
+package io.trainyard.system.script;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.script.ScriptBatch;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptOutput;
+import io.trainyard.contract.script.ScriptPoint;
+import io.trainyard.contract.script.ScriptProbe;
+import io.trainyard.contract.script.Secrets;
+import io.trainyard.contract.telemetry.Metric;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gathers what a script reports into batches, and spools each when it is full or due, so memory
+ * stays bounded. Of a flood of output, it keeps the beginning and the end. Thread-safe.
+ */
+final class BatchCutter {
+  private static final long WINDOW_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int CHARACTERS_IN_WINDOW = 1_000_000;
+  private static final int COST_OF_LINE = 100;
+  private static final int LAST_LINES = 100;
+  private static final int MAX_UNWRITTEN = 200;
+
+  private record Line(String text, boolean error) {}
+
+  private final Set<Integer> errors = new HashSet<>();
+  private final List<ScriptPoint> points = new ArrayList<>();
+  private final List<String> lines = new ArrayList<>();
+  private final Map<String, String> config = new HashMap<>();
+  private final Deque<Line> flood = new ArrayDeque<>();
+  private final Deque<ScriptBatch> unwritten = new ArrayDeque<>();
+  private final Spool spool;
+  private final String secret;
+  private final Consumer<String> notices;
+  private Metric.@Nullable WorkerLoad load;
+  private volatile UnaryOperator<String> secrets = UnaryOperator.identity();
+  private boolean due;
+  private int bytes;
+  private long sequence;
+  private long nextLine = 1;
+  private long windowStart = System.nanoTime();
+  private long characters;
+  private long leftOut;
+
+  BatchCutter(Spool spool, String secret, Consumer<String> notices) {
+    this.spool = spool;
+    this.secret = secret;
+    this.notices = notices;
+  }
+
+  /** Adds a line of the script's standard output. */
+  void print(String text) {
+    print(new Line(text, false));
+  }
+
+  void printError(String text) {
+    print(new Line(text, true));
+  }
+
+  private synchronized void print(Line line) {
+    characters += COST_OF_LINE + Math.min(line.text().length(), ScriptLimits.MAX_LINE_LENGTH);
+    if (characters <= CHARACTERS_IN_WINDOW) {
+      addLine(line);
+    } else if (flood.add(line) && flood.size() > LAST_LINES) {
+      flood.removeFirst();
+      leftOut++;
+    }
+  }
+
+  private void addLine(Line line) {
+    String text =
+        Words.safe(ScriptLimits.shortened(hidden(line.text()), ScriptLimits.MAX_LINE_LENGTH));
+    makeRoom(List.of(text, lines.size()));
+    if (line.error()) {
+      errors.add(lines.size());
+    }
+    lines.add(text);
+  }
+
+  synchronized void add(ScriptPoint point) {
+    makeRoom(point);
+    points.add(point);
+  }
+
+  synchronized void set(String name, String value) {
+    String text = ScriptLimits.shortened(hidden(value), ScriptLimits.MAX_SETTING_LENGTH);
+    makeRoom(List.of(name, text));
+    config.put(name, text);
+  }
+
+  /** Takes a batch of {@code trainyard.init}. Its probe stays together with its points. */
+  synchronized void add(ScriptBatch batch) {
+    Objects.requireNonNullElse(batch.config(), Map.<String, String>of()).forEach(this::set);
+    if (batch.output() != null) {
+      batch.output().lines().forEach(this::print);
+    }
+    batch.points().forEach(this::add);
+    if (batch.network() != null || batch.probe() != null) {
+      makeRoom(Arrays.asList(batch.network(), batch.probe()));
+      cut(batch.network(), batch.probe());
+    }
+  }
+
+  synchronized void load(Metric.WorkerLoad measured) {
+    load = measured;
+    due = true;
+  }
+
+  synchronized void tick() {
+    if (System.nanoTime() - windowStart >= WINDOW_NANOS) {
+      endWindow();
+    }
+    cut(null, null);
+  }
+
+  /** Spools all that is held back. */
+  synchronized void finish() {
+    endWindow();
+    cut(null, null);
+    write(0);
+  }
+
+  private void endWindow() {
+    if (leftOut > 0) {
+      addLine(
+          new Line(
+              String.format(Locale.ROOT, "trainyard: %,d lines are left out here.", leftOut),
+              true));
+    }
+    while (!flood.isEmpty()) {
+      addLine(flood.removeFirst());
+    }
+    leftOut = 0;
+    characters = 0;
+    windowStart = System.nanoTime();
+  }
+
+  void hide(UnaryOperator<String> masking) {
+    secrets = masking;
+  }
+
+  String hidden(String text) {
+    return secrets.apply(text.replace(secret, Secrets.MASK));
+  }
+
+  private void makeRoom(Object part) {
+    int size = Json.bytes(part).length + 1;
+    if (bytes + size > ScriptLimits.MAX_BATCH_BYTES - 1_000) {
+      cut(null, null);
+    }
+    bytes += size;
+    due = true;
+  }
+
+  private void cut(@Nullable NetworkSample network, @Nullable ScriptProbe probe) {
+    if (!due) {
+      write(MAX_UNWRITTEN);
+      return;
+    }
+    ScriptOutput output =
+        lines.isEmpty()
+            ? null
+            : new ScriptOutput(
+                nextLine,
+                System.currentTimeMillis(),
+                lines,
+                errors.isEmpty() ? null : Set.copyOf(errors));
+    ScriptBatch batch =
+        new ScriptBatch(
+            ++sequence, points, output, config.isEmpty() ? null : config, network, probe, load);
+    nextLine += lines.size();
+    points.clear();
+    lines.clear();
+    errors.clear();
+    config.clear();
+    bytes = 0;
+    due = false;
+    unwritten.add(batch);
+    write(MAX_UNWRITTEN);
+  }
+
+  /** The script has been told that its batches are stored, so some may wait for a failing disk. */
+  private void write(int mayWait) {
+    try {
+      for (; !unwritten.isEmpty(); unwritten.removeFirst()) {
+        spool.add(unwritten.getFirst());
+      }
+    } catch (IOException e) {
+      if (unwritten.size() > mayWait) {
+        unwritten.removeLast();
+        notices.accept(Spool.failure(e));
+      }
+    }
+  }
+}

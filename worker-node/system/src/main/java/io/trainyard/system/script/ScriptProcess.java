@@ -1,0 +1,92 @@
+package io.trainyard.system.script;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs a script once, and captures its output and its load. */
+record ScriptProcess(
+    ScriptLaunch launch, Confinement confinement, String relay, ScriptInput input) {
+  static final String RUN_URL = "TRAINYARD_RUN_URL";
+  private static final int SECONDS_BETWEEN_LOADS = 5;
+
+  /** Returns the exit code, once all of its processes have ended. */
+  int run(CompletableFuture<?> stopped, Supplier<Duration> grace, Consumer<String> output)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder(launch.command()).directory(launch.folder().toFile());
+    confinement.inherit(builder.environment());
+    prepare(builder.environment(), relay);
+    builder.environment().putAll(launch.environment());
+    ScriptLaunch.Echo echo = launch.echo();
+    builder.redirectInput(echo == null ? Redirect.PIPE : Redirect.INHERIT);
+    OutputStream nowhere = OutputStream.nullOutputStream();
+    Process process;
+    List<OutputPump> pumps;
+    try (ScriptGuard guard =
+        new ScriptGuard(
+            RUN_URL + "=" + relay,
+            Spool.processList(input.spool().folder()),
+            grace,
+            input.notices())) {
+      process = confinement.start(builder);
+      guard.watch(process.toHandle());
+      process.getOutputStream().close();
+      Consumer<String> log = input.batches()::printError;
+      pumps =
+          List.of(
+              OutputPump.start(
+                  process.getInputStream(), echo == null ? nowhere : echo.out(), output),
+              OutputPump.start(
+                  process.getErrorStream(),
+                  echo == null ? nowhere : echo.err(),
+                  log.andThen(line -> input.exit().errorLine(input.batches().hidden(line)))));
+      watch(guard, CompletableFuture.anyOf(process.onExit(), stopped));
+    }
+    for (OutputPump pump : pumps) {
+      pump.await();
+    }
+    return process.waitFor();
+  }
+
+  private void watch(ScriptGuard guard, CompletableFuture<?> over) throws InterruptedException {
+    CountDownLatch ended = new CountDownLatch(1);
+    var unused = over.thenRun(ended::countDown);
+    TreeLoad load = new TreeLoad();
+    for (int second = 0; !ended.await(1, TimeUnit.SECONDS); second++) {
+      List<ProcessHandle> processes = guard.refresh();
+      if (second % SECONDS_BETWEEN_LOADS == 0) {
+        input.batches().load(load.of(processes));
+      }
+    }
+  }
+
+  static void prepare(Map<String, String> variables, String relay) {
+    variables.keySet().removeIf(name -> name.toUpperCase(Locale.ROOT).startsWith("TRAINYARD_"));
+    variables.put(RUN_URL, relay);
+    variables.put("MLFLOW_TRACKING_URI", relay);
+    // MLflow would print links to pages that the relay does not have.
+    variables.put("MLFLOW_SUPPRESS_PRINTING_URL_TO_STDOUT", "true");
+    variables.putIfAbsent("PYTHONUNBUFFERED", "1");
+    if (File.separatorChar == '\\') {
+      variables.putIfAbsent("PYTHONIOENCODING", "utf-8");
+    }
+    // Only then, because no_proxy alone makes Python ignore the proxy of Windows and macOS.
+    if (variables.keySet().stream().anyMatch(name -> name.matches("(?i)(http|all)_proxy"))) {
+      String direct = variables.getOrDefault("no_proxy", variables.getOrDefault("NO_PROXY", ""));
+      if (!direct.equals("*")) {
+        variables.put("no_proxy", direct.isEmpty() ? "127.0.0.1" : direct + ",127.0.0.1");
+      }
+    }
+  }
+}

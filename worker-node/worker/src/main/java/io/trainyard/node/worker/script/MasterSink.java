@@ -1,0 +1,75 @@
+package io.trainyard.node.worker.script;
+
+import io.trainyard.client.ClientConfig;
+import io.trainyard.client.ScriptsClient;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.node.config.AuthMode;
+import io.trainyard.node.config.NodeConfig;
+import io.trainyard.system.script.ScriptSink;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reports to a master with this computer's token, which the script does not get. */
+public final class MasterSink implements ScriptSink {
+  private final TrainyardClient client;
+  private final String runId;
+  private volatile boolean started;
+
+  private MasterSink(TrainyardClient client, String runId) {
+    this.client = client;
+    this.runId = runId;
+  }
+
+  public static ScriptSink of(NodeConfig node, String runId) {
+    try {
+      String token =
+          node.auth() == AuthMode.TOKEN ? Files.readString(node.tokenFile()).strip() : "";
+      ClientConfig config = ClientConfig.of(node.master().urls(), token);
+      return new MasterSink(TrainyardClient.ofOwnCluster(config, node.tokenFile()), runId);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Optional<String> id() {
+    return Optional.of(runId);
+  }
+
+  @Override
+  public ScriptReceipt report(ScriptReport report) {
+    return scripts().report(runId, report);
+  }
+
+  @Override
+  public void storeFile(String name, Path content) {
+    var unused = scripts().storeFile(runId, name, content, (done, total) -> {});
+  }
+
+  @Override
+  public void end(ScriptEnd end) {
+    var unused = scripts().end(runId, end);
+  }
+
+  /** A master that is behind this worker in the journal would refuse for good. */
+  private ScriptsClient scripts() {
+    if (!started) {
+      RunState state = client.runs().find(runId).state();
+      if (state == RunState.QUEUED || state == RunState.STARTING) {
+        throw new TrainyardException(
+            ErrorCode.MASTER_UNAVAILABLE, "The master has not seen the start yet.");
+      }
+      started = true;
+    }
+    return client.scripts();
+  }
+}

@@ -1,0 +1,137 @@
+package io.trainyard.node.worker.script;
+
+import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.script.queue.Bubblewrap.Access;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The Python of a script: a cached virtual environment if its folder has a requirements.txt, and
+ * otherwise that of the computer.
+ *
+ * @param variables what the script gets besides those of its enclosure
+ * @param python empty if the computer has none
+ */
+record PythonEnvironment(
+    Enclosure enclosure, Map<String, String> variables, Optional<Path> python) {
+  private static final boolean WINDOWS = File.separatorChar == '\\';
+
+  static PythonEnvironment prepare(ScriptFolder script, ScriptCache cache, Enclosure enclosure)
+      throws IOException, InterruptedException {
+    OwnClient client = OwnClient.unpack(script.work().resolve("client"));
+    enclosure.allow(Access.READ, client.folder());
+    PythonEnvironment none =
+        new PythonEnvironment(enclosure, client.variables(enclosure.variables()), Optional.empty());
+    PythonEnvironment plain =
+        enclosure.python().map(it -> none.with(Path.of(it.executable()), Map.of())).orElse(none);
+    Path file = script.folder().resolve("requirements.txt");
+    if (!Files.isRegularFile(file)) {
+      return plain;
+    }
+    Requirements requirements = Requirements.parse(Files.readAllBytes(file));
+    Path folder =
+        cache.get(
+            plain.key(requirements, client, script),
+            entry -> plain.make(entry, script, requirements, client),
+            script.steps().waiting("Another worker of this computer is making the environment."));
+    return plain.in(folder);
+  }
+
+  private String key(Requirements requirements, OwnClient client, ScriptFolder script)
+      throws IOException {
+    Map<String, String> ofPip = new TreeMap<>(script.job().variables());
+    String lines = requirements.lines().toString();
+    ofPip.keySet().removeIf(name -> !name.startsWith("PIP_") && !lines.contains("${" + name + "}"));
+    return "env-"
+        + ScriptCache.shortHash(
+            List.of(
+                required(),
+                enclosure.python().orElseThrow().version(),
+                client.dependencies(),
+                requirements.lines(),
+                ofPip,
+                requirements.local() ? script.job().folder() : ""));
+  }
+
+  private PythonEnvironment in(Path environment) {
+    enclosure.allow(Access.WRITE, environment);
+    return with(
+        environment.resolve(WINDOWS ? "Scripts/python.exe" : "bin/python"),
+        Map.of("VIRTUAL_ENV", environment.toString()));
+  }
+
+  /** The programs beside this Python, such as torchrun, come first. */
+  private PythonEnvironment with(Path program, Map<String, String> further) {
+    Map<String, String> inherited = enclosure.variables();
+    String path =
+        inherited.keySet().stream().filter("PATH"::equalsIgnoreCase).findFirst().orElse("PATH");
+    Map<String, String> activated = new HashMap<>(variables);
+    activated.putAll(further);
+    activated.put(
+        path, program.getParent() + File.pathSeparator + inherited.getOrDefault(path, ""));
+    return new PythonEnvironment(enclosure, activated, Optional.of(program));
+  }
+
+  /**
+   * Installs in two steps, because pip wants hashes for all packages if the file has one. The
+   * second only adds what is missing, in versions that fit those of the first.
+   */
+  private void make(Path entry, ScriptFolder script, Requirements requirements, OwnClient client)
+      throws IOException, InterruptedException {
+    script
+        .steps()
+        .say("Making an environment for requirements.txt, which this computer then keeps.");
+    // Beside the original, so that its paths keep their meaning; and before the script's code can
+    // put a link there.
+    Path file =
+        Files.write(script.folder().resolve(".trainyard-requirements.txt"), requirements.lines());
+    PythonEnvironment made = in(entry);
+    enclosure.prepare(
+        "Making a virtual environment", List.of(required(), "-m", "venv", "" + entry), variables);
+    made.pip("Installing requirements.txt", client, List.of("-r", file.toString()));
+    PatientFiles.delete(file);
+    InstalledPackages installed = InstalledPackages.in(entry);
+    Path pins = Files.write(client.folder().resolve("installed.txt"), installed.pins());
+    List<String> missing = client.dependencies().stream().filter(installed::lacks).toList();
+    if (!missing.isEmpty()) {
+      Stream<String> options = Stream.of("--prefer-binary", "-c", pins.toString());
+      made.pip(
+          "Installing what Trainyard's client needs",
+          client,
+          Stream.concat(options, missing.stream()).toList());
+    }
+  }
+
+  private void pip(String purpose, OwnClient client, List<String> packages)
+      throws IOException, InterruptedException {
+    Stream<String> install =
+        Stream.of(required(), "-m", "pip", "install", "--no-input", "--disable-pip-version-check");
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(client.buildVariables(enclosure.variables()));
+    enclosure.prepare(purpose, Stream.concat(install, packages.stream()).toList(), all);
+  }
+
+  List<String> command(List<String> given) throws IOException {
+    List<String> command = new ArrayList<>(given);
+    if (InstalledPython.NAMES.contains(given.get(0).replaceFirst("\\.exe$", ""))) {
+      command.set(0, required());
+    }
+    return command;
+  }
+
+  private String required() throws IOException {
+    return python
+        .orElseThrow(
+            () -> new IOException("This computer has no Python in the PATH of its workers."))
+        .toString();
+  }
+}

@@ -1,0 +1,65 @@
+package io.trainyard.node.worker.script;
+
+import io.trainyard.node.config.ScriptOffers;
+import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
+import io.trainyard.system.script.ScriptSink;
+import io.trainyard.system.script.queue.ScriptPermission;
+import io.trainyard.system.script.queue.ScriptWorkspace;
+import io.trainyard.system.script.queue.ScriptWorkspaces;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What all scripts of a worker share.
+ *
+ * @param root the folder for environments and data, which all workers of the computer share
+ * @param starts where the metrics and the lines of a run begin; blocking
+ */
+public record ScriptResources(
+    String workerId,
+    String computer,
+    Path root,
+    ScriptWorkspaces workspaces,
+    ScriptOffers offers,
+    Archives archives,
+    Function<String, TrainingStart> starts,
+    Function<String, ScriptSink> sinks) {
+  /** Reads stored zip files. */
+  @FunctionalInterface
+  public interface Archives {
+    /** Returns false if there is none with this id. */
+    boolean copyTo(String id, OutputStream out) throws IOException;
+  }
+
+  boolean allows(String person) {
+    return offers.get().people().contains(person);
+  }
+
+  ResultSink sinkFor(ScriptWorkspace workspace) {
+    return new ResultSink(sinks.apply(workspace.runId()), workspace, computer);
+  }
+
+  /** Returns empty if none works, and the owner has agreed to scripts without one. */
+  Optional<Sandbox> sandbox(String person) throws IOException {
+    ScriptPermission permission = offers.permission();
+    List<Path> homes = List.of(Path.of(System.getProperty("user.home")), root);
+    Optional<Sandbox> sandbox = offers.trySandbox().map(found -> new Sandbox(found, homes));
+    if (sandbox.isEmpty() && permission.needsSandbox()) {
+      throw new IOException("Its sandbox has stopped working.");
+    }
+    for (ScriptPermission.Folder folder : permission.folders()) {
+      if (sandbox.isPresent() && folder.person().equals(person)) {
+        sandbox.get().show(folder);
+      }
+    }
+    return sandbox;
+  }
+
+  ScriptCache cache(String person) {
+    return new ScriptCache(root.resolve("cache"), ScriptCache.MAX_BYTES, person);
+  }
+}
