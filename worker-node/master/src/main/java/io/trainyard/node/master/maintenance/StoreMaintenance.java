@@ -31,9 +31,7 @@ public final class StoreMaintenance implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("store-maintenance"));
 
-  /**
-   * @param deletedRunRetention a short one makes the collections more frequent
-   */
+  /** A short retention of deleted runs makes the garbage collections more frequent. */
   public void start(
       Runnable replicaRepair,
       Runnable backup,
