@@ -16,8 +16,6 @@ import io.trainyard.localcluster.mode.NetworkDrive;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.system.converter.ConverterProgram;
-import io.trainyard.system.converter.HeifConverter;
-import io.trainyard.system.converter.InstallCommand;
 import io.trainyard.system.converter.SearchPath;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs all checks of this computer in the order of the report. For one thread. */
 public final class DoctorChecks {
-  private static final String PHOTOS = "Photos";
-  private static final String SOUNDS = "Sounds";
-
   private final Map<String, String> environment;
   private final @Nullable ClusterKind chosen;
   private final boolean hasScreen;
@@ -65,7 +60,7 @@ public final class DoctorChecks {
    * @param network whether to try the downloads even without a proxy
    */
   public List<DoctorFinding> examine(boolean network) throws InterruptedException {
-    report(JavaVersionCheck.ofThisProcess());
+    report(ProgramChecks.java());
     Optional<TrainyardHome> home = home();
     boolean embedded = home.filter(this::isEmbedded).isPresent();
     if (home.isPresent()) {
@@ -114,26 +109,27 @@ public final class DoctorChecks {
     // open for unpacking, and the system does not run a file that is open for writing.
     DoctorFinding redis =
         !SystemRequirements.isWindows()
-            ? new RedisCheck(home, installation, SearchPath.of(environment)).examine(embedded)
-            : DoctorFinding.ok(RedisCheck.NAME, "Only a local cluster needs Redis");
+            ? ProgramChecks.redis(home, installation, SearchPath.of(environment), embedded)
+            : DoctorFinding.ok(ProgramChecks.REDIS, "Only a local cluster needs Redis");
     ExecutorService trials = Executors.newFixedThreadPool(2);
     try {
       Future<List<DoctorFinding>> libraries = trials.submit(() -> libraries(home, installation));
       Future<DoctorFinding> screen =
           trials.submit(() -> runCheck(DisplayCheck.NAME, () -> screen(installation)));
       Optional<LocalClusterStatus> cluster = cluster(home);
-      report(DiskSpaceCheck.of(home.folder()));
+      report(SystemLimitChecks.diskSpace(home.folder()));
       if (embedded && HomeMode.of(home).hasData(Topology.embedded())) {
         report(runCheck(DatabaseCheck.NAME, new DatabaseCheck(home, installation)::examine));
       }
       report(
           runCheck(
               MemoryCheck.NAME, () -> MemoryCheck.ofThisComputer().examine(cluster, embedded)));
-      report(OpenFilesCheck.ofThisProcess());
+      report(SystemLimitChecks.openFiles());
       report(runCheck(PortsCheck.NAME, () -> ports().examine(cluster, embedded)));
       report(redis);
-      report(runCheck(PHOTOS, DoctorChecks::photos));
-      report(runCheck(SOUNDS, () -> sounds(ConverterProgram.SEARCH_PATH)));
+      report(runCheck(ProgramChecks.PHOTOS, ProgramChecks::photos));
+      report(
+          runCheck(ProgramChecks.SOUNDS, () -> ProgramChecks.sounds(ConverterProgram.SEARCH_PATH)));
       report(new MnistSourceCheck(variable(MnistSourceCheck.VARIABLE), home.mnist()).examine());
       report(runCheck(SupportedClustersCheck.NAME, () -> clusters(cluster, embedded)));
       libraries.get().forEach(this::report);
@@ -158,29 +154,6 @@ public final class DoctorChecks {
     return hasScreen
         ? new DisplayCheck(installation, variable("DISPLAY")).examine()
         : DisplayCheck.none();
-  }
-
-  private static DoctorFinding photos() throws IOException {
-    return HeifConverter.INSTALLED.works()
-        ? DoctorFinding.ok(PHOTOS, "A converter for HEIC and AVIF is installed")
-        : DoctorFinding.warning(
-            PHOTOS,
-            "HEIC photos from iPhones and AVIF pictures need a converter",
-            InstallCommand.ofThisComputer());
-  }
-
-  static DoctorFinding sounds(String searchPath) {
-    List<ConverterProgram> programs =
-        ConverterProgram.find(ConverterProgram.FOR_SOUNDS, searchPath);
-    if (!programs.isEmpty() && !programs.get(0).is("ffmpeg")) {
-      return DoctorFinding.ok(
-          SOUNDS,
-          "macOS converts M4A; WebM, Opus and WMA need `" + InstallCommand.ofFfmpeg() + "`");
-    }
-    return programs.isEmpty()
-        ? DoctorFinding.warning(
-            SOUNDS, "M4A and Opus clips from phones need a converter", InstallCommand.ofFfmpeg())
-        : DoctorFinding.ok(SOUNDS, "A converter for M4A and Opus is installed");
   }
 
   private PortsCheck ports() {

@@ -28,7 +28,7 @@ record NativeLibrariesCheck(NativeCheckLaunchConfig launch) {
     Path scratch =
         Files.createTempDirectory(NativeFolder.insteadOf(launch.home().folder()), "doctor");
     try {
-      List<String> command = launch.command(scratch);
+      List<String> command = launch.command(scratch, List.of("--maths"));
       return judge(
           new TrialProcess(command, launch.folder(), launch.environment()).run(), launch.natives());
     } finally {

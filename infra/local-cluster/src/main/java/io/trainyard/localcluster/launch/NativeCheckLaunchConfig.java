@@ -2,7 +2,6 @@ package io.trainyard.localcluster.launch;
 
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.ClassDataSharing;
-import io.trainyard.localcluster.install.ClassPath;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.Installation.Program;
 import io.trainyard.localcluster.install.NativeLibrariesFolder;
@@ -16,17 +15,17 @@ import java.util.Map;
  * unpacks it.
  */
 public record NativeCheckLaunchConfig(TrainyardHome home, Installation installation) {
-  public List<String> command(Path scratch) {
-    return command(scratch, List.of("--maths"));
-  }
 
-  /** Returns the command that runs the node program with other arguments. */
+  /** Returns the command that runs the node program with these arguments. */
   public List<String> command(Path scratch, List<String> arguments) {
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
     return new JavaCommandLine(scratch, scratch)
         .add(NodeJvmTuning.forThisMachine().workerFlags(natives(), new ThreadLimit(1)))
         .add(archives.flags(ClassDataSharing.JvmKind.EMBEDDED_WORKER, false))
-        .run(classPath(), NodeLaunchConfig.MAIN, arguments.toArray(String[]::new));
+        .run(
+            installation.classPath(Program.NODE),
+            NodeLaunchConfig.MAIN,
+            arguments.toArray(String[]::new));
   }
 
   /** Environment variables in addition to those of this process. */
@@ -35,15 +34,11 @@ public record NativeCheckLaunchConfig(TrainyardHome home, Installation installat
   }
 
   public Path folder() {
-    return classPath().folder();
+    return installation.classPath(Program.NODE).folder();
   }
 
   /** The folder of the unpacked library, which may not exist yet. */
   public Path natives() {
     return new NativeLibrariesFolder(installation, home.nativeLibraries()).folder();
-  }
-
-  private ClassPath classPath() {
-    return installation.classPath(Program.NODE);
   }
 }

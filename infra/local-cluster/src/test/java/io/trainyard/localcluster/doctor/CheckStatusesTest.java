@@ -46,19 +46,19 @@ class CheckStatusesTest {
 
   @Test
   void warnsUntilAConverterOfSoundsIsInstalled() throws IOException {
-    DoctorFinding without = DoctorChecks.sounds(folder.toString());
+    DoctorFinding without = ProgramChecks.sounds(folder.toString());
     assertThat(without.status()).isEqualTo(CheckStatus.WARNING);
     assertThat(without.remedy()).containsIgnoringCase("ffmpeg");
 
     assertThat(Files.createFile(folder.resolve("afconvert")).toFile().setExecutable(true)).isTrue();
-    assertThat(DoctorChecks.sounds(folder.toString()).found())
+    assertThat(ProgramChecks.sounds(folder.toString()).found())
         .contains("WebM", InstallCommand.ofFfmpeg());
     assertThat(Files.createFile(folder.resolve("ffmpeg")).toFile().setExecutable(true)).isTrue();
-    assertThat(DoctorChecks.sounds(folder.toString()).status()).isEqualTo(CheckStatus.OK);
+    assertThat(ProgramChecks.sounds(folder.toString()).status()).isEqualTo(CheckStatus.OK);
   }
 
   private static DoctorFinding java(String version, Path program, @Nullable Path services) {
-    return JavaVersionCheck.judge(
+    return ProgramChecks.java(
         Runtime.Version.parse(version),
         "Someone",
         program,
@@ -67,11 +67,12 @@ class CheckStatusesTest {
 
   @Test
   void failsIfTheDiskIsTooFullForNewData() {
-    assertThat(DiskSpaceCheck.judge(2 * GB - 1, SOMEWHERE))
+    assertThat(SystemLimitChecks.diskSpace(2 * GB - 1, SOMEWHERE))
         .extracting(DoctorFinding::status, DoctorFinding::remedy)
         .containsExactly(CheckStatus.FAILS, "du -sh '/home/ada/my folder'/*");
-    assertThat(DiskSpaceCheck.judge(2 * GB, SOMEWHERE).status()).isEqualTo(CheckStatus.WARNING);
-    assertThat(DiskSpaceCheck.judge(4 * GB, SOMEWHERE).status()).isEqualTo(CheckStatus.OK);
+    assertThat(SystemLimitChecks.diskSpace(2 * GB, SOMEWHERE).status())
+        .isEqualTo(CheckStatus.WARNING);
+    assertThat(SystemLimitChecks.diskSpace(4 * GB, SOMEWHERE).status()).isEqualTo(CheckStatus.OK);
   }
 
   @Test
@@ -100,20 +101,21 @@ class CheckStatusesTest {
 
   @Test
   void warnsIfAProcessCanOpenOnlyFewFiles() {
-    assertThat(OpenFilesCheck.judge(1024).remedy()).isEqualTo("ulimit -n 65536");
-    assertThat(OpenFilesCheck.judge(4096).status()).isEqualTo(CheckStatus.OK);
+    assertThat(SystemLimitChecks.openFiles(1024).remedy()).isEqualTo("ulimit -n 65536");
+    assertThat(SystemLimitChecks.openFiles(4096).status()).isEqualTo(CheckStatus.OK);
   }
 
   @Test
   void suggestsHowToInstallRedis(@TempDir Path empty) throws IOException {
-    RedisCheck check =
-        new RedisCheck(TrainyardHome.open(empty), new Installation.Distribution(empty), "");
+    TrainyardHome home = TrainyardHome.open(empty);
+    Installation installation = new Installation.Distribution(empty);
     String command =
         OS.MAC.isCurrentOs() ? "brew install valkey" : "sudo apt-get install redis-server";
 
-    assertThat(check.examine(false))
+    assertThat(ProgramChecks.redis(home, installation, "", false))
         .isEqualTo(DoctorFinding.fails("Redis", "Redis does not start on this machine", command));
-    assertThat(check.examine(true).status()).isEqualTo(CheckStatus.OK);
+    assertThat(ProgramChecks.redis(home, installation, "", true).status())
+        .isEqualTo(CheckStatus.OK);
   }
 
   @Test
