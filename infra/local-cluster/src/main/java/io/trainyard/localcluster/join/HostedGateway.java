@@ -9,7 +9,6 @@ import io.trainyard.localcluster.sharing.GatewayClient;
 import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.sharing.InvitationLimits;
 import io.trainyard.localcluster.sharing.JoinToken;
-import io.trainyard.localcluster.sharing.JoinedComputer;
 import java.io.IOException;
 import java.util.List;
 
@@ -42,15 +41,6 @@ public record HostedGateway(GatewayClient client, int port, String fingerprint, 
     var invitee = new GatewayClient.Invitee(person, request, lends);
     String secret = client.invite(proof, invitee, InvitationLimits.DEFAULT);
     return new Invitation(address, new JoinToken(secret, fingerprint), client.publicKeyPin());
-  }
-
-  public List<JoinedComputer> computers() throws IOException {
-    return client.computers(proof);
-  }
-
-  /** Disconnects a lending computer at once, and revokes its token. */
-  public void removeComputer(String name) throws IOException {
-    client.remove(proof, name);
   }
 
   private GatewayAddress address() throws IOException {

@@ -46,7 +46,8 @@ public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
 
   /** Returns the computers that lend their cores; none unless Trainyard runs and is shared. */
   public List<JoinedComputer> computers() throws IOException {
-    return isShared() ? gateway().computers() : List.of();
+    HostedGateway gateway = isShared() ? gateway() : null;
+    return gateway == null ? List.of() : gateway.client().computers(gateway.proof());
   }
 
   /** Returns the invitations for lending computers; none unless Trainyard runs and is shared. */
@@ -63,7 +64,8 @@ public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
 
   /** Disconnects a lending computer at once, and revokes its token. */
   public void removeComputer(String name) throws IOException {
-    sharedGateway().removeComputer(name);
+    HostedGateway gateway = sharedGateway();
+    gateway.client().remove(gateway.proof(), name);
   }
 
   private HostedGateway sharedGateway() throws IOException {

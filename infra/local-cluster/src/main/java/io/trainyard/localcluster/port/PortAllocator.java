@@ -36,7 +36,18 @@ public final class PortAllocator {
     refuseUnknownNames(services);
     List<Service> listening =
         services.stream().filter(service -> service.kind() != ServiceKind.TUNNEL).toList();
-    return allocateListening(listening);
+    Map<Service, Integer> client = new HashMap<>();
+    for (Service service : listening) {
+      request
+          .explicitFor(service)
+          .ifPresent(port -> client.put(service, allocateExplicit(service, port)));
+    }
+    Set<Integer> wishes =
+        new HashSet<>(listening.stream().map(PortAllocator::defaultPort).toList());
+    for (Service service : listening) {
+      client.computeIfAbsent(service, s -> allocateFree(s.host(), defaultPort(s), wishes));
+    }
+    return new ServiceEndpoints(client, internalPorts(listening, wishes));
   }
 
   /**
@@ -79,20 +90,6 @@ public final class PortAllocator {
               + "`.");
     }
     return port;
-  }
-
-  private ServiceEndpoints allocateListening(List<Service> services) {
-    Map<Service, Integer> client = new HashMap<>();
-    for (Service service : services) {
-      request
-          .explicitFor(service)
-          .ifPresent(port -> client.put(service, allocateExplicit(service, port)));
-    }
-    Set<Integer> wishes = new HashSet<>(services.stream().map(PortAllocator::defaultPort).toList());
-    for (Service service : services) {
-      client.computeIfAbsent(service, s -> allocateFree(s.host(), defaultPort(s), wishes));
-    }
-    return new ServiceEndpoints(client, internalPorts(services, wishes));
   }
 
   /** Chooses a port for a service without an internal port, avoiding those of the others. */

@@ -1,12 +1,15 @@
 package io.trainyard.localcluster.readiness;
 
+import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.sharing.GatewayClient;
 import java.io.IOException;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether a service is ready, with a request in its own protocol. A service of another
@@ -49,12 +52,27 @@ public interface ReadinessCheck {
       case MASTER, WORKER ->
           new NodeReadinessCheck(endpoints.address(service), folder.kafkaClusterId());
       case GATEWAY ->
-          new GatewayReadinessCheck(
-              port, ClusterCertificate.of(folder).fingerprint(login.password()), login);
+          ofGateway(port, ClusterCertificate.of(folder).fingerprint(login.password()), login);
       // The master answers only if the whole way to it works.
       case TUNNEL ->
           new NodeReadinessCheck(
               endpoints.address(new Service(ServiceKind.MASTER, 1)), folder.kafkaClusterId());
+    };
+  }
+
+  /** The gateway is ready when it accepts the password of the services. */
+  private static ReadinessCheck ofGateway(int port, String fingerprint, ServiceLogin login) {
+    return () -> {
+      try {
+        var unused = new GatewayClient("127.0.0.1", port, fingerprint).ping(login.password());
+        return true;
+      } catch (IOException | LocalClusterException e) {
+        LoggerFactory.getLogger(ReadinessCheck.class)
+            .atDebug()
+            .setCause(e)
+            .log("the gateway is not ready");
+        return false;
+      }
     };
   }
 }

@@ -39,6 +39,9 @@ import java.util.regex.Pattern;
  */
 public final class DataMove {
   private static final Service MASTER = new Service(ServiceKind.MASTER, 1);
+  private static final Pattern PROGRESS = Pattern.compile("move (copy|audit) (\\d{1,3})");
+  private static final String NOTE = "note ";
+  private static final String FAILED = "failed ";
 
   private final TrainyardHome home;
   private final Topology from;
@@ -47,7 +50,10 @@ public final class DataMove {
   private final CompletableFuture<Void> cancelled;
   private final LocalClusterFolder source;
   private final LocalClusterFolder copy;
-  private final MoveOutput output;
+  private Optional<String> reportedFailure = Optional.empty();
+
+  /** Whether the copy lacks something that the source has. */
+  private boolean leftOut;
 
   /** Called on the thread of {@link #run}. */
   public interface Listener {
@@ -72,7 +78,6 @@ public final class DataMove {
     this.cancelled = cancelled;
     this.source = LocalClusterFolder.of(home, from);
     this.copy = LocalClusterFolder.ofMove(home);
-    this.output = new MoveOutput(from.name(), listener);
   }
 
   /**
@@ -98,8 +103,7 @@ public final class DataMove {
 
   /** Keeps the source if anything was left out, so that the user can still repair that. */
   private void commit() throws IOException {
-    String kept =
-        output.leftOut() ? source.aside(Clock.systemUTC()).getFileName().toString() : null;
+    String kept = leftOut ? source.aside(Clock.systemUTC()).getFileName().toString() : null;
     new MoveCommit(from.name(), to.name(), kept).commit(home);
     listener.note(
         "The data has moved from " + from.description() + " to " + to.description() + ".");
@@ -162,7 +166,7 @@ public final class DataMove {
       new StartedProcessesFile(embedded.startedProcessesFile()).started("move", process.pid());
       var unused = cancelled.thenRun(process.toHandle()::destroyForcibly);
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        output.read(line);
+        readOutput(line);
         log.append(line).append('\n').flush();
       }
       process.waitFor();
@@ -172,8 +176,9 @@ public final class DataMove {
     }
     checkNotCancelled();
     if (process.exitValue() != 0) {
+      String exit = "The program that copies it ended with exit code " + process.exitValue() + ".";
       throw new LocalClusterException(
-          output.failure(process.exitValue()) + " See " + launchSpec.log() + ".");
+          reportedFailure.orElse(exit) + " See " + launchSpec.log() + ".");
     }
   }
 
@@ -187,46 +192,18 @@ public final class DataMove {
     listener.progress(new MoveProgress(from.name(), step, 0));
   }
 
-  /** Parses the output of the process that copies the data. For one thread. */
-  private static final class MoveOutput {
-    private static final Pattern PROGRESS = Pattern.compile("move (copy|audit) (\\d{1,3})");
-    private static final String NOTE = "note ";
-    private static final String FAILED = "failed ";
-
-    private final Listener listener;
-    private final String from;
-    private Optional<String> failure = Optional.empty();
-
-    private boolean leftOut;
-
-    MoveOutput(String from, Listener listener) {
-      this.from = from;
-      this.listener = listener;
-    }
-
-    /** Ignores log lines. */
-    void read(String line) {
-      Matcher progress = PROGRESS.matcher(line);
-      if (progress.matches()) {
-        MoveProgress.Step step =
-            MoveProgress.Step.valueOf(progress.group(1).toUpperCase(Locale.ROOT));
-        listener.progress(new MoveProgress(from, step, Integer.parseInt(progress.group(2))));
-      } else if (line.startsWith(NOTE)) {
-        leftOut = true;
-        listener.note(line.substring(NOTE.length()));
-      } else if (line.startsWith(FAILED)) {
-        failure = Optional.of(line.substring(FAILED.length()));
-      }
-    }
-
-    /** Returns whether the copy lacks something that the source has. */
-    boolean leftOut() {
-      return leftOut;
-    }
-
-    /** Returns a sentence that says why the process ended with this exit code. */
-    String failure(int exitCode) {
-      return failure.orElse("The program that copies it ended with exit code " + exitCode + ".");
+  /** Reads a line of the process that copies the data, and ignores its log lines. */
+  private void readOutput(String line) {
+    Matcher progress = PROGRESS.matcher(line);
+    if (progress.matches()) {
+      MoveProgress.Step step =
+          MoveProgress.Step.valueOf(progress.group(1).toUpperCase(Locale.ROOT));
+      listener.progress(new MoveProgress(from.name(), step, Integer.parseInt(progress.group(2))));
+    } else if (line.startsWith(NOTE)) {
+      leftOut = true;
+      listener.note(line.substring(NOTE.length()));
+    } else if (line.startsWith(FAILED)) {
+      reportedFailure = Optional.of(line.substring(FAILED.length()));
     }
   }
 }

@@ -23,26 +23,17 @@ import org.slf4j.LoggerFactory;
  * Asks the master for its searches, and starts and stops workers as {@link ExtraWorkerPlan} says.
  * Its thread ends with the supervisor's process.
  */
-public final class ExtraWorkers {
+public record ExtraWorkers(LocalCluster cluster, ExtraWorkerPlan plan, MasterQuery query) {
   private static final Logger LOG = LoggerFactory.getLogger(ExtraWorkers.class);
   private static final int INTERVAL_SECONDS = 5;
-
-  private final LocalCluster cluster;
-  private final ExtraWorkerPlan plan;
-  private final MasterQuery query;
-
-  private ExtraWorkers(LocalCluster cluster, ExtraWorkerPlan plan, String bearer) {
-    this.cluster = cluster;
-    this.plan = plan;
-    this.query = new MasterQuery(bearer);
-  }
 
   /** Does nothing if the workers of the cluster are enough for its threads. */
   public static void startFor(LocalCluster cluster, ThreadLimit limit) throws IOException {
     LocalClusterConfig config = cluster.workers().config();
     ExtraWorkerPlan plan = new ExtraWorkerPlan(limit, config.nodeIdPrefix(), Clock.systemUTC());
     if (plan.mostWorkers() > Math.max(1, config.topology().workers())) {
-      ExtraWorkers extra = new ExtraWorkers(cluster, plan, config.home().token().bearer());
+      ExtraWorkers extra =
+          new ExtraWorkers(cluster, plan, new MasterQuery(config.home().token().bearer()));
       var unused =
           Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "extra-workers"))
               .scheduleWithFixedDelay(extra::tick, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);

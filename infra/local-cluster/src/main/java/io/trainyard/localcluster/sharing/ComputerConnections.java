@@ -34,7 +34,7 @@ final class ComputerConnections {
   /**
    * Closes the connections of the computer's other links.
    *
-   * @param link empty if the ping is not from a tunnel, or from one of a release up to 0.5.0
+   * @param link empty if the ping is not from a tunnel
    */
   void pinged(String computer, String link) {
     heard(computer);

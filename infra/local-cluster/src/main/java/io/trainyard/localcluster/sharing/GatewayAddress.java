@@ -5,16 +5,27 @@ import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.port.PortAllocator;
+import io.trainyard.system.thread.DaemonThreads;
 import io.trainyard.system.tls.PinnedCertificate;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The address of a shared cluster, as users type it: {@code 192.168.1.20:7443}, or {@code
@@ -33,6 +44,9 @@ public record GatewayAddress(List<String> hosts, int port) {
   private static final int HIGHEST_PORT = 65_535;
   private static final int DEFAULT_PORT =
       PortAllocator.defaultPort(new Service(ServiceKind.GATEWAY, 1));
+
+  /** How long to wait for a better address after the first one has answered. */
+  private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   public GatewayAddress {
     hosts = List.copyOf(hosts);
@@ -62,7 +76,7 @@ public record GatewayAddress(List<String> hosts, int port) {
    */
   public <T> T call(String fingerprint, GatewayClient.Call<GatewayClient, T> request) {
     try {
-      return request.on(AddressSearch.find(this, PinnedCertificate.socketsFor(fingerprint)));
+      return request.on(find(PinnedCertificate.socketsFor(fingerprint)));
     } catch (UnknownHostException e) {
       throw new LocalClusterException(
           "There is no computer named " + hosts.get(0) + " in this network.", e);
@@ -107,5 +121,58 @@ public record GatewayAddress(List<String> hosts, int port) {
             + port
             + ".",
         cause);
+  }
+
+  /**
+   * Returns a client for the first address that answers, or for the only one without trying it.
+   * Tries all addresses at once and blocks. Only an answer with the right certificate counts,
+   * because another network can have another computer at the same address.
+   *
+   * @throws IOException the failure at the first address, if none answers
+   */
+  GatewayClient find(SSLSocketFactory sockets) throws IOException {
+    List<GatewayClient> clients =
+        hosts.stream().map(host -> new GatewayClient(host, port, sockets)).toList();
+    if (clients.size() == 1) {
+      return clients.get(0);
+    }
+    ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("address-search"));
+    try {
+      return best(clients, new ExecutorCompletionService<>(threads));
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the search for the gateway was interrupted");
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private static GatewayClient best(
+      List<GatewayClient> clients, CompletionService<GatewayClient> ended)
+      throws InterruptedException, ExecutionException {
+    var probes = clients.stream().map(client -> ended.submit(client::probe)).toList();
+    int left = probes.size();
+    while (left > 0 && !hasAnswered(ended.take(), 0)) {
+      left--;
+    }
+    long end = System.nanoTime() + GRACE_NANOS;
+    for (Future<GatewayClient> probe : probes) {
+      if (hasAnswered(probe, end - System.nanoTime())) {
+        return probe.get();
+      }
+    }
+    return probes.get(0).get();
+  }
+
+  private static boolean hasAnswered(Future<GatewayClient> probe, long patienceNanos)
+      throws InterruptedException {
+    try {
+      var unused = probe.get(patienceNanos, TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    }
   }
 }

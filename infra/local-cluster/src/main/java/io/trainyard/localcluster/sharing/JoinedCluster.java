@@ -58,7 +58,7 @@ public record JoinedCluster(
   }
 
   public GatewayClient gateway() throws IOException {
-    return AddressSearch.find(addresses(), PinnedCertificate.socketsFor(fingerprint));
+    return addresses().find(PinnedCertificate.socketsFor(fingerprint));
   }
 
   public GatewayAddress addresses() {

@@ -43,7 +43,7 @@ final class TunnelLink {
     this.cluster = cluster;
     this.threads = threads;
     this.nanos = nanos;
-    gateway = AddressSearch.find(cluster.addresses(), sockets);
+    gateway = cluster.addresses().find(sockets);
     ownAddress = gateway.ping(cluster.membership().secret(), id);
     lastHeard = nanos.getAsLong();
   }

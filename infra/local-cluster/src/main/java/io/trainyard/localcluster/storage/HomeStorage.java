@@ -1,7 +1,10 @@
 package io.trainyard.localcluster.storage;
 
 import io.trainyard.contract.cluster.StorageReport;
+import io.trainyard.localcluster.Service;
+import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +40,11 @@ public record HomeStorage(TrainyardHome home) {
 
   /** The names of unfinished downloads and copies, and of their locks. */
   private static final Pattern IN_USE = Pattern.compile(".*\\.(part|copy|lock|tmp)");
+
+  /** Cassandra's keys, indexes and checksums add less than this fraction. */
+  private static final double MAX_OVERHEAD = 0.01;
+
+  private static final long MAX_FIXED_OVERHEAD = 1_000_000;
 
   /** The kinds of files. Without a running master, all current data counts as DATABASES. */
   public enum Part {
@@ -101,9 +110,37 @@ public record HomeStorage(TrainyardHome home) {
     parts.put(Part.ENCODERS, stored.encoderBytes());
     parts.put(Part.UNUSED_ENCODERS, stored.unusedEncoderBytes());
     parts.put(Part.DELETED, Objects.requireNonNullElse(stored.deletedBytes(), 0L));
-    CassandraSpace space = CassandraSpace.of(home, running(), new Sizes(parts).total());
-    parts.merge(Part.DELETED, space.deleted(), Long::sum);
-    parts.put(Part.COMMIT_LOG, space.commitLog());
+    addCassandraExcess(running(), parts);
+  }
+
+  /**
+   * Adds what Cassandra keeps beyond the blobs that exist: deleted ones, which stay in its files
+   * until a compaction, and the recent writes in its commit log.
+   */
+  private void addCassandraExcess(Topology topology, Map<Part, Long> parts) throws IOException {
+    long table = cassandraBytes(topology, "blob_parts-");
+    long log = cassandraBytes(topology, "commitlog");
+    long excess = table - new Sizes(parts).total() * topology.replicationFactor();
+    if (excess > MAX_OVERHEAD * table + MAX_FIXED_OVERHEAD) {
+      parts.merge(Part.DELETED, excess, Long::sum);
+    }
+    // The newest blobs are only in the commit log, and must not count twice.
+    parts.put(Part.COMMIT_LOG, Math.max(0, log + Math.min(0, excess)));
+  }
+
+  private long cassandraBytes(Topology topology, String folderPrefix) throws IOException {
+    LongAdder sum = new LongAdder();
+    for (int number = 1; number <= topology.cassandraNodes(); number++) {
+      Path node =
+          LocalClusterFolder.of(home, topology).data(new Service(ServiceKind.CASSANDRA, number));
+      FileTree.forEachFile(
+          node,
+          (file, bytes) -> {
+            String folder = file.getName(file.getNameCount() - 2).toString();
+            sum.add(folder.startsWith(folderPrefix) ? bytes : 0);
+          });
+    }
+    return sum.sum();
   }
 
   /** The master reports only on the data that it runs on, and a home may have other data too. */

@@ -5,20 +5,25 @@ import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.NothingChangedException;
+import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.home.PrivateFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.storage.BackupSource.Entry;
 import io.trainyard.system.download.Download;
+import io.trainyard.system.file.OwnerOnly;
 import io.trainyard.system.file.PatientFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.zip.ZipException;
@@ -74,11 +79,60 @@ public record Restore(TrainyardHome home, Path file) {
       PatientFiles.deleteTree(unpacked(home));
       Backup.requireRoom(home.folder(), content.bytes());
       PrivateFolder.create(unpacked(home));
-      new BackupUnpacker(unpacked(home), content.manifest(), new Copier(content.bytes(), progress))
-          .unpack(content.entries());
+      writeFiles(content, new Copier(content.bytes(), progress));
     } catch (ZipException | EOFException e) {
       throw unreadable(e);
     }
+  }
+
+  /** Writes and verifies all files, and returns once they are on the disk. */
+  private void writeFiles(Content content, Copier copier) throws IOException {
+    Path folder = unpacked(home);
+    Backup.Manifest manifest = content.manifest();
+    long checksum = 0;
+    for (Entry entry : content.entries()) {
+      Path target = folder.resolve(entry.name());
+      Files.createDirectories(entry.folder() ? target : target.getParent());
+      checksum += entry.folder() ? 0 : write(entry, target, manifest, copier);
+    }
+    if (manifest.checksum() != null && manifest.checksum() != checksum) {
+      throw new ZipException("its files have changed since it was made");
+    }
+    for (String name : Backup.ROOTS) {
+      if (Files.exists(folder.resolve(name))) {
+        OwnerOnly.restrict(folder.resolve(name));
+      }
+    }
+    FileTree.sync(folder);
+  }
+
+  private static long write(Entry entry, Path target, Backup.Manifest manifest, Copier copier)
+      throws IOException {
+    long crc;
+    try (InputStream in = entry.content().open();
+        RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
+      Copier.Target sparse = (bytes, from, count) -> writeSparsely(out, bytes, from, count);
+      crc = copier.copy(entry.name(), entry.bytes(), in, sparse);
+      out.setLength(out.getFilePointer());
+    }
+    if (entry.crc().orElse(crc) != crc) {
+      throw new ZipException(Words.printable(entry.name()) + " is damaged");
+    }
+    // The garbage collection of blobs uses these times, which other programs may have changed.
+    Files.setLastModifiedTime(
+        target, Collections.min(List.of(entry.time(), FileTime.from(manifest.createdAt()))));
+    return crc;
+  }
+
+  /** Skips the zeros at the end, so that what Kafka and Cassandra allocate ahead takes no space. */
+  private static void writeSparsely(RandomAccessFile out, byte[] bytes, int from, int count)
+      throws IOException {
+    int used = count;
+    while (used > 0 && bytes[from + used - 1] == 0) {
+      used--;
+    }
+    out.write(bytes, from, used);
+    out.seek(out.getFilePointer() + count - used);
   }
 
   private BackupSource open() {
