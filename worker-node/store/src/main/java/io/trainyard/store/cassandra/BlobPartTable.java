@@ -7,6 +7,7 @@ import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
+import io.trainyard.store.blob.EncodedBlob;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
 import io.trainyard.store.cassandra.session.SlowStoreRetry;
@@ -61,16 +62,13 @@ final class BlobPartTable implements PartReplicas, BlobBytes {
 
   /** Writes parts while their bytes are made, and waits; true if a quorum has each of them. */
   boolean write(String id, BlobContent content) throws IOException {
-    PartWriter writer = writer(id);
+    PartWriter writer =
+        new PartWriter(
+            (part, bytes) -> writePart(id, part, bytes), MAX_IN_FLIGHT, SlowStoreRetry.REAL_TIME);
     try (OutputStream parts = new BlobPartOutputStream(writer::add)) {
       content.writeTo(parts);
     }
     return writer.finish();
-  }
-
-  private PartWriter writer(String id) {
-    return new PartWriter(
-        (part, bytes) -> writePart(id, part, bytes), MAX_IN_FLIGHT, SlowStoreRetry.REAL_TIME);
   }
 
   private CompletableFuture<Boolean> writePart(String id, int part, ByteBuffer bytes) {
@@ -111,18 +109,14 @@ final class BlobPartTable implements PartReplicas, BlobBytes {
 
   @Override
   public Map<Integer, StoredPart> readStoredParts(String id, int from) {
-    return toStoredParts(readWithQuorum(id, from));
+    return toStoredParts(
+        session.readWithQuorum(session.bind(SELECT, id, from, from + PARTS_PER_READ)));
   }
 
   /** The parts that one node stores, by part number. Does not ask other nodes. */
   Map<Integer, StoredPart> readFrom(Node node, String id, int from) {
     return toStoredParts(
         session.readFrom(node, session.bind(SELECT, id, from, from + PARTS_PER_READ)));
-  }
-
-  /** Reads parts from a quorum; throws without one. */
-  List<Row> readWithQuorum(String id, int from) {
-    return session.readWithQuorum(session.bind(SELECT, id, from, from + PARTS_PER_READ));
   }
 
   private static Map<Integer, StoredPart> toStoredParts(List<Row> rows) {
@@ -151,16 +145,38 @@ final class BlobPartTable implements PartReplicas, BlobBytes {
     }
   }
 
-  /** Returns whether one node answered alone with too few parts; it may have missed the write. */
-  static boolean isIncomplete(BlobRecord blob, int from, QuorumResult<List<Row>> rows) {
-    return !rows.quorum() && rows.value().size() < Math.min(PARTS_PER_READ, blob.parts() - from);
+  /**
+   * Returns all stored bytes; throws CorruptBlobException if a part is damaged or missing.
+   *
+   * @param first the parts from number 0 on, requested already
+   */
+  EncodedBlob readAll(BlobRecord blob, CompletionStage<QuorumResult<List<Row>>> first) {
+    ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(blob.storedBytes()));
+    for (int from = 0; from < blob.parts(); from += PARTS_PER_READ) {
+      CompletionStage<QuorumResult<List<Row>>> rows = from == 0 ? first : read(blob.id(), from);
+      for (ByteBuffer part : verifiedBytes(blob, from, rows)) {
+        if (part.remaining() > bytes.remaining()) {
+          throw new CorruptBlobException(blob.id(), "it is longer than its row says");
+        }
+        bytes.put(part);
+      }
+    }
+    return new EncodedBlob(blob.id(), blob.codec(), bytes.flip());
   }
 
-  /** The bytes of each part of one read; throws if a part is missing or its checksum is wrong. */
-  static List<ByteBuffer> verifiedBytes(BlobRecord blob, int from, List<Row> rows) {
-    List<ByteBuffer> parts = new ArrayList<>();
+  /**
+   * Waits for one read and returns the bytes of each part; throws if a part is missing or its
+   * checksum is wrong.
+   */
+  List<ByteBuffer> verifiedBytes(
+      BlobRecord blob, int from, CompletionStage<QuorumResult<List<Row>>> request) {
+    QuorumResult<List<Row>> rows = CassandraSession.await(request);
     int expected = Math.min(PARTS_PER_READ, blob.parts() - from);
-    Map<Integer, StoredPart> storedParts = toStoredParts(rows);
+    // A node that answered alone with too few parts may have missed the write, so ask a quorum.
+    boolean incomplete = !rows.quorum() && rows.value().size() < expected;
+    Map<Integer, StoredPart> storedParts =
+        incomplete ? readStoredParts(blob.id(), from) : toStoredParts(rows.value());
+    List<ByteBuffer> parts = new ArrayList<>();
     for (int part = from; part < from + expected; part++) {
       StoredPart found = storedParts.get(part);
       if (found == null) {

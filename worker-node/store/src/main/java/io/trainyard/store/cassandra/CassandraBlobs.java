@@ -4,26 +4,35 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobRecord;
-import io.trainyard.store.blob.BlobRecords;
 import io.trainyard.store.blob.BlobStorage;
+import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.store.blob.EncodedBlob;
 import io.trainyard.store.blob.TimestampedBlobRecord;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
 import io.trainyard.store.cassandra.session.SlowStoreRetry;
+import io.trainyard.system.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +45,6 @@ public final class CassandraBlobs implements BlobStorage {
   private final BlobTable blobTable;
   private final BlobPartTable partTable;
   private final DamagedBlobRepair repair;
-  private final BlobReader reader;
   private final RepairMarks repairMarks;
 
   public CassandraBlobs(CassandraSession session, Clock clock, MeterRegistry meters) {
@@ -46,7 +54,6 @@ public final class CassandraBlobs implements BlobStorage {
     this.repairMarks = new RepairMarks(session);
 
     this.repair = new DamagedBlobRepair(partTable, id -> recordLoss(id, clock.instant()), meters);
-    this.reader = new BlobReader(partTable, repair);
   }
 
   @Override
@@ -124,9 +131,9 @@ public final class CassandraBlobs implements BlobStorage {
     }
     BlobRecord blob = found.get();
     try {
-      return Optional.of(reader.readAll(blob, first));
+      return Optional.of(partTable.readAll(blob, first));
     } catch (CorruptBlobException e) {
-      return Optional.of(repair.repair(blob).readAll());
+      return Optional.of(repair(blob));
     }
   }
 
@@ -153,19 +160,31 @@ public final class CassandraBlobs implements BlobStorage {
     }
   }
 
+  /** Copies part by part, repairs damaged parts first and checks the whole at the end. */
   @Override
   public void copyTo(BlobRecord blob, OutputStream out) throws IOException {
-    reader.copyTo(blob, out);
+    if (!copyParts(blob, out)) {
+      repair.repair(blob);
+      throw new CorruptBlobException(blob.id(), "its bytes had another hash; it has been repaired");
+    }
   }
 
+  /** Checks each part and the whole, and repairs what is damaged. */
   @Override
   public void verify(BlobRecord blob) {
-    reader.verify(blob);
+    try {
+      if (!copyParts(blob, OutputStream.nullOutputStream())) {
+        repair.repair(blob);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("nothing is written", e);
+    }
   }
 
+  /** Reads a few parts at a time, and repairs damaged ones. */
   @Override
   public InputStream open(BlobRecord blob) {
-    return reader.open(blob);
+    return new PartInputStream(new RepairedParts(blob));
   }
 
   @Override
@@ -175,20 +194,66 @@ public final class CassandraBlobs implements BlobStorage {
   }
 
   @Override
-  public BlobRecords records() {
+  public BlobTable records() {
     return blobTable;
   }
 
   @Override
-  public BlobBytes bytes() {
+  public BlobPartTable bytes() {
     return partTable;
   }
 
-  BlobTable blobTable() {
-    return blobTable;
+  /** Returns false if the whole has another hash. */
+  private boolean copyParts(BlobRecord blob, OutputStream out) throws IOException {
+    MessageDigest digest = Digests.sha256();
+    Iterator<ByteBuffer> parts = new RepairedParts(blob);
+    while (parts.hasNext()) {
+      ByteBuffer part = parts.next();
+      digest.update(part.duplicate());
+      out.write(Checksums.toArray(part));
+    }
+    return HexFormat.of().formatHex(digest.digest()).equals(blob.id());
   }
 
-  BlobPartTable partTable() {
-    return partTable;
+  /** The parts of a blob in order. Reads a few at a time, and repairs damaged ones. */
+  private final class RepairedParts implements Iterator<ByteBuffer> {
+    private final BlobRecord blob;
+    private final Queue<ByteBuffer> read = new ArrayDeque<>();
+    private int next;
+
+    /** Set with the first damaged part. Others may follow that cannot be repaired yet. */
+    private @Nullable IntactBlob intact;
+
+    RepairedParts(BlobRecord blob) {
+      this.blob = blob;
+    }
+
+    @Override
+    public boolean hasNext() {
+      return !read.isEmpty() || next < blob.parts();
+    }
+
+    @Override
+    public ByteBuffer next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      if (read.isEmpty()) {
+        read.addAll(readRepaired(next));
+        next += BlobPartTable.PARTS_PER_READ;
+      }
+      return read.remove();
+    }
+
+    private List<ByteBuffer> readRepaired(int from) {
+      try {
+        return RETRY.call(
+            () -> partTable.verifiedBytes(blob, from, partTable.read(blob.id(), from)));
+      } catch (CorruptBlobException e) {
+        IntactBlob known = intact == null ? repair.repair(blob) : intact;
+        intact = known;
+        return known.read(from);
+      }
+    }
   }
 }

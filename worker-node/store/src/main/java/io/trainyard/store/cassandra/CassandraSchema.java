@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
+import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.store.cassandra.session.CassandraSession;
@@ -123,27 +124,22 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
 
   /** One table is enough to make an older version refuse, and each change takes a second. */
   private void markFormat() {
-    session
-        .getMetadata()
-        .getKeyspace(KEYSPACE)
-        .flatMap(keyspace -> keyspace.getTable("blobs"))
+    if (table("blobs")
         .filter(table -> !TableFormat.COMMENT.equals(table.getOptions().get(COMMENT)))
-        .ifPresent(
-            table ->
-                session.execute(
-                    ddlStatement(
-                        "ALTER TABLE %s.blobs WITH comment = '%s'"
-                            .formatted(KEYSPACE, TableFormat.COMMENT))));
+        .isPresent()) {
+      session.execute(
+          ddlStatement(
+              "ALTER TABLE %s.blobs WITH comment = '%s'".formatted(KEYSPACE, TableFormat.COMMENT)));
+    }
+  }
+
+  private Optional<TableMetadata> table(String name) {
+    return session.getMetadata().getKeyspace(KEYSPACE).flatMap(keyspace -> keyspace.getTable(name));
   }
 
   /** The table also works without the change, so a failure does not stop the master. */
   private void upgradeBlobCompaction() {
-    if (session
-        .getMetadata()
-        .getKeyspace(KEYSPACE)
-        .flatMap(keyspace -> keyspace.getTable(BlobCompaction.TABLE))
-        .filter(BlobCompaction::isCassandraDefault)
-        .isEmpty()) {
+    if (table(BlobCompaction.TABLE).filter(BlobCompaction::isCassandraDefault).isEmpty()) {
       return;
     }
     try {
@@ -234,14 +230,7 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
   }
 
   public List<String> missingTables() {
-    Map<String, String> tables = tables();
-    return session
-        .getMetadata()
-        .getKeyspace(KEYSPACE)
-        .map(
-            keyspace ->
-                tables.keySet().stream().filter(name -> keyspace.getTable(name).isEmpty()).toList())
-        .orElseGet(() -> List.copyOf(tables.keySet()));
+    return tables().keySet().stream().filter(name -> table(name).isEmpty()).toList();
   }
 
   /** Waits for all tables; throws NOT_READY after the timeout, UPGRADE_NEEDED for newer ones. */

@@ -2,9 +2,11 @@ package io.trainyard.store.cassandra;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.store.StoreMetrics;
+import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobReferences;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.store.blob.TimestampedBlobRecord;
@@ -47,7 +49,6 @@ public final class MissingReplicaRepair {
   private final CassandraDatasets datasets;
   private final BlobReferences references;
   private final RepairMarks repairMarks;
-  private final LostBlobCheck lostBlobCheck;
   private final MissingPartCopier partCopier;
   private final MeterRegistry meters;
   private final LongSupplier nanoTime;
@@ -81,9 +82,7 @@ public final class MissingReplicaRepair {
     this.datasets = datasets;
     this.references = references;
     this.repairMarks = new RepairMarks(session);
-    this.lostBlobCheck =
-        new LostBlobCheck(blobs.blobTable(), repairMarks, references, session.replicas());
-    this.partCopier = new MissingPartCopier(blobs.partTable(), blobs::repairReplicas);
+    this.partCopier = new MissingPartCopier(blobs.bytes(), blobs::repairReplicas);
     this.meters = meters;
     this.nanoTime = nanoTime;
     Gauge.builder(StoreMetrics.UNDER_REPLICATED, underReplicated, AtomicInteger::get)
@@ -141,7 +140,7 @@ public final class MissingReplicaRepair {
 
   /** Adds marks for records that were written before the table of marks existed; lists all. */
   private List<Mark> markFromRows() {
-    blobs.blobTable().allWithQuorum().stream()
+    blobs.records().allWithQuorum().stream()
         .map(TimestampedBlobRecord::blob)
         .filter(blob -> blob.underReplicated() || blob.isDamaged())
         .forEach(blob -> repairMarks.add(blob.isDamaged() ? Kind.LOST : Kind.BLOB, blob.id()));
@@ -158,9 +157,28 @@ public final class MissingReplicaRepair {
     return time == null || nanoTime.getAsLong() - time >= 0;
   }
 
+  /**
+   * If the blob is still lost, records which datasets reference it. Otherwise removes its mark, and
+   * marks the datasets again that could not get all replicas because of it.
+   */
   private void checkLostBlob(Mark mark) {
-    if (!lostBlobCheck.isResolved(mark)) {
+    Optional<TimestampedBlobRecord> row = blobs.records().findWithQuorum(mark.id());
+    if (row.isPresent() && row.get().blob().isDamaged()) {
+      recordReferences(row.get());
       postpone(mark, SHORT_DELAY);
+      return;
+    }
+    references.datasetsUsing(mark.id()).stream()
+        .filter(dataset -> dataset.copies() < session.replicas())
+        .forEach(dataset -> repairMarks.add(Kind.DATASET, dataset.id()));
+    repairMarks.remove(mark);
+  }
+
+  /** This is done only once, because it reads manifests. */
+  private void recordReferences(TimestampedBlobRecord lost) {
+    if (!lost.blob().attributes().containsKey(BlobRecord.REFERENCED_BY)) {
+      List<DatasetView> datasets = references.datasetsUsing(lost.blob().id());
+      blobs.records().recordReferences(lost, datasets.stream().map(DatasetView::name).toList());
     }
   }
 
@@ -220,12 +238,12 @@ public final class MissingReplicaRepair {
   }
 
   private Outcome copyBlob(Mark mark) {
-    Optional<TimestampedBlobRecord> row = blobs.blobTable().findWithQuorum(mark.id());
+    Optional<TimestampedBlobRecord> row = blobs.records().findWithQuorum(mark.id());
     if (row.isEmpty() || !row.get().blob().underReplicated()) {
       return notBefore.containsKey(mark) ? Outcome.GONE : Outcome.EARLY;
     }
     partCopier.copyToAllReplicas(row.get().blob());
-    blobs.blobTable().writeToAllReplicas(row.get());
+    blobs.records().writeToAllReplicas(row.get());
     return Outcome.COPIED;
   }
 }

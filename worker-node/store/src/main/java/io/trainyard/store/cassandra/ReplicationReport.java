@@ -8,17 +8,9 @@ import io.trainyard.store.cassandra.session.CassandraSession;
 import java.util.List;
 
 /** Reports how many blobs are under-replicated or lost. Blocking. Safe for use by any thread. */
-public final class ReplicationReport {
+public record ReplicationReport(CassandraSession session) {
   /** Limit on the lost blobs that are described; each costs a read. */
   private static final int MAX_DESCRIPTIONS = 3;
-
-  private final RepairMarks repairMarks;
-  private final BlobTable blobTable;
-
-  public ReplicationReport(CassandraSession session) {
-    this.repairMarks = new RepairMarks(session);
-    this.blobTable = new BlobTable(session);
-  }
 
   /**
    * Number of blobs and datasets that need repair.
@@ -37,7 +29,7 @@ public final class ReplicationReport {
 
   /** The current numbers. If nodes are down, reads them from one node to answer soon. */
   public Summary summarize(CassandraRingState ring) {
-    List<Mark> known = repairMarks.listQuickly(ring);
+    List<Mark> known = new RepairMarks(session).listQuickly(ring);
     List<Mark> lost = known.stream().filter(mark -> mark.kind() == Kind.LOST).toList();
     return new Summary(
         known.size() - lost.size(),
@@ -48,7 +40,7 @@ public final class ReplicationReport {
   private String describe(String id, CassandraRingState ring) {
     String bare = "blob %.12s".formatted(id);
     return ring.isComplete()
-        ? blobTable.find(id).value().map(BlobRecord::describe).orElse(bare)
+        ? new BlobTable(session).find(id).value().map(BlobRecord::describe).orElse(bare)
         : bare;
   }
 }

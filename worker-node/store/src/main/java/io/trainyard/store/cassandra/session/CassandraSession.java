@@ -60,7 +60,6 @@ public final class CassandraSession implements AutoCloseable {
   private final CassandraSettings settings;
   private final TableCreationWaiter tableListener;
   private final ConsistencyFallback fallback;
-  private final CassandraNodeDiscovery nodeDiscovery;
   private final PreparedStatementCache statements;
   private final CassandraRing ring;
   private final Counter degradedReads;
@@ -81,8 +80,8 @@ public final class CassandraSession implements AutoCloseable {
         meters.counter(StoreMetrics.DEGRADED_OPERATIONS, StoreMetrics.OPERATION, "read");
     this.degradedWrites =
         meters.counter(StoreMetrics.DEGRADED_OPERATIONS, StoreMetrics.OPERATION, "write");
-    this.nodeDiscovery = CassandraNodeDiscovery.start(session, settings.expectedNodes());
-    nodeDiscovery.repeat(() -> fallback.probeQuorum(() -> session.executeAsync(QUORUM_PROBE)));
+    ring.repeat(ring::discover);
+    ring.repeat(() -> fallback.probeQuorum(() -> session.executeAsync(QUORUM_PROBE)));
   }
 
   /** Connects, and retries until the timeout; then throws CASSANDRA_UNAVAILABLE. */
@@ -282,7 +281,7 @@ public final class CassandraSession implements AutoCloseable {
 
   @Override
   public void close() {
-    nodeDiscovery.close();
+    ring.close();
     try {
       session
           .closeAsync()
