@@ -61,18 +61,6 @@ public final class BlobStore {
             });
   }
 
-  /** Stores an uncompressed blob like {@link #put}, without holding it in memory. */
-  private BlobRecord put(BlobKind kind, BlobContent content, Map<String, String> attributes) {
-    if (kind.codec() != BlobCompression.NONE) {
-      throw new IllegalArgumentException("a " + kind + " is compressed as a whole");
-    }
-    ContentHash hash = ContentHash.of(content);
-    return reuse(hash.id(), attributes)
-        .orElseGet(
-            () ->
-                write(newRecord(hash.id(), kind, hash.bytes(), hash.bytes(), attributes), content));
-  }
-
   /** An under-replicated, damaged or unreferenced blob must be written again in full. */
   private Optional<BlobRecord> reuse(String id, Map<String, String> attributes) {
     Optional<BlobRecord> known = storage.findQuickly(id).filter(BlobRecord::isReusable);
@@ -124,11 +112,19 @@ public final class BlobStore {
     return blob;
   }
 
-  /** Stores and verifies an uncompressed blob of any size. */
+  /** Stores and verifies an uncompressed blob of any size, without holding it in memory. */
   public BlobRecord putVerified(
       BlobKind kind, BlobContent content, Map<String, String> attributes) {
-    BlobRecord blob = put(kind, content, attributes);
-    verify(blob.id());
+    if (kind.codec() != BlobCompression.NONE) {
+      throw new IllegalArgumentException("a " + kind + " is compressed as a whole");
+    }
+    ContentHash hash = ContentHash.of(content);
+    String id = hash.id();
+    BlobRecord blob =
+        reuse(id, attributes)
+            .orElseGet(
+                () -> write(newRecord(id, kind, hash.bytes(), hash.bytes(), attributes), content));
+    verify(id);
     return blob;
   }
 

@@ -174,13 +174,9 @@ record BlobFiles(Path folder, Database database, Retry retry) implements BlobByt
     }
   }
 
-  interface FileWork<T> {
-    T run() throws IOException;
-  }
-
-  private <T> T attempt(FileWork<T> work) {
+  private <T> T attempt(PatientFiles.Change<T> work) {
     try {
-      return work.run();
+      return work.make();
     } catch (IOException e) {
       throw database.failure(e);
     }

@@ -1,10 +1,13 @@
 package io.trainyard.store.kafka;
 
+import io.trainyard.contract.topic.Topics;
+import io.trainyard.store.log.Reading;
 import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -24,6 +27,22 @@ public final class KafkaClients {
    * connections, and while a client waits for it, it does not ask other brokers for the new leader.
    */
   private static final int CONNECT_TIMEOUT_MS = 2_000;
+
+  /**
+   * The fetch wait of a consumer that reads end offsets. A broker answers such a request only after
+   * the previous fetch, which it holds this long without new records. Kafka's default is 500 ms.
+   */
+  private static final int SHORT_FETCH_WAIT_MS = 100;
+
+  /**
+   * The fetch wait of a consumer that only follows fixed partitions. A new record ends it at once,
+   * and empty fetches are most of an idle broker's work. Half of the request timeout is left for a
+   * slow answer.
+   */
+  private static final int LONG_FETCH_WAIT_MS = REQUEST_TIMEOUT_MS / 2;
+
+  /** Long enough for a crashed process to restart before Kafka reassigns its partitions. */
+  private static final int SESSION_TIMEOUT_MS = 45_000;
 
   private final String bootstrap;
   private final String nodeId;
@@ -79,6 +98,45 @@ public final class KafkaClients {
     settings.put("default.api.timeout.ms", REQUEST_TIMEOUT_MS);
     settings.putAll(own);
     return new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer());
+  }
+
+  static Map<String, Object> readerSettings(Reading reading) {
+    return Map.of(
+        "max.poll.records",
+        reading.recordsPerPoll(),
+        "auto.offset.reset",
+        reading.isStrict() ? "none" : "earliest",
+        "fetch.max.wait.ms",
+        switch (reading) {
+          case REPLAY_AND_FOLLOW, FOLLOW, TAIL -> LONG_FETCH_WAIT_MS;
+          case REPLAY, CATCH_UP -> SHORT_FETCH_WAIT_MS;
+        },
+        "max.partition.fetch.bytes",
+        switch (reading) {
+          case REPLAY_AND_FOLLOW, REPLAY -> RecordLog.MAX_RECORD_BYTES;
+          case FOLLOW, TAIL -> 1 << 20;
+          case CATCH_UP -> 512 << 10;
+        });
+  }
+
+  static Map<String, Object> taskReaderSettings(String workerId) {
+    return Map.of(
+        "group.id",
+        Topics.WORKER_GROUP,
+        "group.instance.id",
+        workerId,
+        "partition.assignment.strategy",
+        CooperativeStickyAssignor.class.getName(),
+        "session.timeout.ms",
+        SESSION_TIMEOUT_MS,
+        "fetch.max.wait.ms",
+        LONG_FETCH_WAIT_MS,
+        "heartbeat.interval.ms",
+        2_000,
+        "max.poll.interval.ms",
+        10_000,
+        "max.poll.records",
+        1);
   }
 
   public Admin admin(String purpose) {

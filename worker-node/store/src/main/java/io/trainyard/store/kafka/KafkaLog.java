@@ -63,7 +63,7 @@ public final class KafkaLog implements RecordLog, AutoCloseable {
   @Override
   public LogReader reader(String purpose, Reading reading) {
     return new KafkaLogReader(
-        clients.consumer(purpose, ConsumerSettings.of(reading)), Duration.ZERO);
+        clients.consumer(purpose, KafkaClients.readerSettings(reading)), Duration.ZERO);
   }
 
   @Override
@@ -75,7 +75,7 @@ public final class KafkaLog implements RecordLog, AutoCloseable {
   @Override
   public LogReader taskReader(String workerId) {
     KafkaConsumer<String, byte[]> consumer =
-        clients.consumer("tasks", ConsumerSettings.ofTasks(workerId));
+        clients.consumer("tasks", KafkaClients.taskReaderSettings(workerId));
     consumer.subscribe(List.of(Topics.TASKS.topicName()));
     return new KafkaLogReader(consumer, COMMIT_TIMEOUT);
   }

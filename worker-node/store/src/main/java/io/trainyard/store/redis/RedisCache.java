@@ -1,5 +1,6 @@
 package io.trainyard.store.redis;
 
+import dev.failsafe.CircuitBreaker;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.micrometer.core.instrument.Counter;
@@ -21,12 +22,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An optional cache in Redis: no method throws because Redis fails or is down. Holds the stored
  * bytes of each chunk as one value. Safe for use by any thread.
  */
 public final class RedisCache implements ChunkCache, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(RedisCache.class);
   private static final String PREFIX = "trainyard:chunk:";
 
   /** Limit on the concurrent writes; each holds its value in memory. */
@@ -34,7 +38,21 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
 
   private final Duration timeout;
   private final RedisConnector connector;
-  private final RedisCircuitBreaker breaker;
+
+  /**
+   * Opens when 5 of the last 10 commands failed, rejects all commands for two seconds, and then
+   * admits one as a test.
+   */
+  private final CircuitBreaker<Object> breaker =
+      CircuitBreaker.builder()
+          .withFailureThreshold(5, 10)
+          .withDelay(Duration.ofSeconds(2))
+          .withSuccessThreshold(1)
+          .onOpen(
+              event -> log.warn("Redis fails; chunks are read from Cassandra until it works again"))
+          .onClose(event -> log.info("Redis works again"))
+          .build();
+
   private final Semaphore writePermits = new Semaphore(MAX_PENDING_WRITES);
 
   /** Allows half of the client's queue, because the client counts a command a little longer. */
@@ -42,14 +60,24 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
       new Semaphore(RedisConnector.MAX_QUEUED_COMMANDS / 2, true);
 
   private final Counter skippedWrites;
+  private final Counter failures;
 
   /** Waits a few seconds for a connection, and continues without one. */
   public RedisCache(RedisSettings settings, MeterRegistry meters) {
     this.timeout = settings.timeout();
     this.connector = new RedisConnector(settings);
-    this.breaker = new RedisCircuitBreaker(meters);
+    this.failures = meters.counter(StoreMetrics.CACHE_FAILURES);
     this.skippedWrites = meters.counter(StoreMetrics.CACHE_FILLS_SKIPPED);
+    meters.gauge(StoreMetrics.CACHE_BREAKER, breaker, RedisCache::stateNumber);
     connector.open();
+  }
+
+  private static double stateNumber(CircuitBreaker<Object> breaker) {
+    return switch (breaker.getState()) {
+      case CLOSED -> 0;
+      case HALF_OPEN -> 1;
+      case OPEN -> 2;
+    };
   }
 
   @Override
@@ -145,6 +173,7 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
               if (failure == null) {
                 breaker.recordSuccess();
               } else {
+                failures.increment();
                 breaker.recordFailure();
               }
             })
