@@ -55,9 +55,9 @@ public final class BenchCommand extends ClusterCommand {
   }
 
   private int measureCluster() throws InterruptedException {
-    ClusterBenchmark.Plan plan = new ClusterBenchmark.Plan(types(), dataset, quick);
-    try (BenchSession session = BenchSession.open(context, json)) {
-      BenchReport report = new ClusterBenchmark(session, plan).run();
+    List<ModelType> types = types();
+    try (BenchSession session = new BenchSession(context, json)) {
+      BenchReport report = new ClusterBenchmark(session, types, quick).run(dataset);
       TerminalOutput output = context.terminal();
       output.printResult(json, report, new BenchText(report).lines(output.style()));
       return ExitCode.OK;
@@ -65,7 +65,7 @@ public final class BenchCommand extends ClusterCommand {
   }
 
   private int measureServing() throws IOException, InterruptedException {
-    try (BenchSession session = BenchSession.open(context, json)) {
+    try (BenchSession session = new BenchSession(context, json)) {
       ServingReport report = new ServingBenchmark(session, quick).run();
       context.terminal().printResult(json, report, report.lines(context.terminal().style()));
       return ExitCode.OK;
@@ -83,7 +83,7 @@ public final class BenchCommand extends ClusterCommand {
     // Before the cluster starts, whose first minute keeps the cores busy.
     output.notice("Measuring the peak of the matrix product ...");
     MatrixPeak peak = program.measurePeak(Machine.here().cores());
-    try (BenchSession session = BenchSession.open(context, json)) {
+    try (BenchSession session = new BenchSession(context, json)) {
       IdleWorker idleWorker =
           new IdleWorker(
               session.reader(), output.console().home(), context.cluster().runsEmbedded());

@@ -1,7 +1,6 @@
 package io.trainyard.tools.bench;
 
 import io.trainyard.cli.await.FutureWait;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -13,17 +12,16 @@ final class BenchRun implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration CONTACT_TIMEOUT = Duration.ofMinutes(1);
 
-  private final OpenBenchRuns openRuns;
+  private final BenchSession session;
   private final String runId;
   private final RunTimingListener timings;
   private final RunFollower follower;
 
-  BenchRun(
-      TrainyardClient client, OpenBenchRuns openRuns, String runId, RunTimingListener timings) {
-    this.openRuns = openRuns;
+  BenchRun(BenchSession session, String runId) {
+    this.session = session;
     this.runId = runId;
-    this.timings = timings;
-    this.follower = new RunFollower(client, runId, timings, CONTACT_TIMEOUT);
+    this.timings = new RunTimingListener(session.clock(), System::nanoTime);
+    this.follower = new RunFollower(session.client(), runId, timings, CONTACT_TIMEOUT);
   }
 
   RunTimingListener timings() {
@@ -42,14 +40,14 @@ final class BenchRun implements AutoCloseable {
 
   /** Cancels the run and waits for its end. */
   void cancel() throws InterruptedException {
-    openRuns.cancel(runId);
+    session.cancel(runId);
     awaitEnd();
   }
 
   /** Waits until the run has ended in any way and its last metrics have arrived. */
   RunView awaitEnd() throws InterruptedException {
     RunView run = follower.awaitEnd();
-    openRuns.ended(runId);
+    session.ended(runId);
     return run;
   }
 

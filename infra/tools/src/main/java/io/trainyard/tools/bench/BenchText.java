@@ -49,7 +49,7 @@ record BenchText(BenchReport report) {
     BenchReport.Parallel two = report.twoWorkers();
     table.row(
         "two workers",
-        two == null ? "-" : ratio(two.ratio()),
+        two == null ? "-" : twoDecimals(two.ratio()),
         two == null
             ? "not measured: " + report.twoWorkersNote()
             : "two mlp runs at the same time, "
@@ -83,7 +83,7 @@ record BenchText(BenchReport report) {
     Double ratio = reads.cassandraOverRedis();
     table.row(
         "Cassandra / Redis",
-        ratio == null ? "-" : ratio(ratio),
+        ratio == null ? "-" : twoDecimals(ratio),
         ratio == null ? "not measured: needs reads from both" : "ratio of the two means");
   }
 
@@ -142,28 +142,24 @@ record BenchText(BenchReport report) {
               .map(QuantityFormat::percent)
               .collect(Collectors.joining(", ")),
           QuantityFormat.percent(training.testAccuracy()),
-          bare(seconds.load()),
-          bare(seconds.train()),
-          bare(seconds.validate()),
-          bare(seconds.test()),
-          bare(seconds.save()));
+          twoDecimals(seconds.load()),
+          twoDecimals(seconds.train()),
+          twoDecimals(seconds.validate()),
+          twoDecimals(seconds.test()),
+          twoDecimals(seconds.save()));
     }
     return table;
   }
 
   private static String seconds(double seconds) {
-    return bare(seconds) + " s";
+    return twoDecimals(seconds) + " s";
   }
 
-  private static String bare(double seconds) {
-    return String.format(Locale.ROOT, "%.2f", seconds);
+  private static String twoDecimals(double number) {
+    return String.format(Locale.ROOT, "%.2f", number);
   }
 
   private static String millis(double millis) {
     return String.format(Locale.ROOT, millis < 10 ? "%.2f ms" : "%.0f ms", millis);
-  }
-
-  private static String ratio(double ratio) {
-    return String.format(Locale.ROOT, "%.2f", ratio);
   }
 }

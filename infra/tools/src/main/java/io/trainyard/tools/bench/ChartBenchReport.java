@@ -35,7 +35,7 @@ public record ChartBenchReport(
     int seconds,
     List<DrawingMethod> entries,
     RunsTable table) {
-  private static final String MAIN = "io.trainyard.tools.window.ChartBenchMain";
+  private static final String MAIN = "io.trainyard.tools.window.ChartBench";
   private static final List<String> JVM =
       Stream.concat(
               Stream.of("-Xmx2g", "-XX:+UseSerialGC", DesktopCommand.COMPILER),
@@ -62,10 +62,6 @@ public record ChartBenchReport(
   /** Frame times of a table with this number of runs. */
   public record RunsTable(int runs, Frames frameMillis) {}
 
-  /** The output of the measuring process. */
-  public record ProcessOutput(
-      int series, int pointsPerSecond, int seconds, List<DrawingMethod> entries, RunsTable table) {}
-
   /** Takes a minute or more. */
   static ChartBenchReport measure(Installation installation, int seconds)
       throws InterruptedException {
@@ -88,9 +84,7 @@ public record ChartBenchReport(
       if (process.waitFor() != 0) {
         throw failed("it ended with code " + process.exitValue(), null);
       }
-      ProcessOutput got = Json.read(out, ProcessOutput.class);
-      return new ChartBenchReport(
-          Machine.here(), got.series, got.pointsPerSecond, got.seconds, got.entries, got.table);
+      return Json.read(out, ChartBenchReport.class);
     } catch (IOException e) {
       throw failed(String.valueOf(e.getMessage()), e);
     }

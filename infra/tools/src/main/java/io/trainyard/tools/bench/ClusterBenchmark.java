@@ -11,7 +11,6 @@ import io.trainyard.contract.run.TaskRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,41 +20,27 @@ final class ClusterBenchmark {
 
   private final BenchSession session;
   private final BenchClusterReader reader;
-  private final LongSupplier nanos;
-  private final Plan plan;
+  private final List<ModelType> models;
+  private final boolean quick;
   private final List<Double> delays = new ArrayList<>();
-
-  /**
-   * What to measure.
-   *
-   * @param dataset to train on; MNIST is stored first if necessary
-   * @param quick whether each run trains for one epoch only
-   */
-  record Plan(List<ModelType> models, String dataset, boolean quick) {
-    Plan {
-      models = List.copyOf(models);
-    }
-
-    boolean mnist() {
-      return dataset.equals(TaskRequest.DEFAULT_DATASET);
-    }
-  }
 
   private record Stored(String dataset, BenchReport.@Nullable Store store) {}
 
-  ClusterBenchmark(BenchSession session, Plan plan) {
+  /** With {@code quick}, each run trains for one epoch only. */
+  ClusterBenchmark(BenchSession session, List<ModelType> models, boolean quick) {
     this.session = session;
     this.reader = session.reader();
-    this.nanos = session.nanos();
-    this.plan = plan;
+    this.models = List.copyOf(models);
+    this.quick = quick;
   }
 
-  BenchReport run() throws InterruptedException {
+  /** Trains on a dataset. MNIST is stored first if necessary. */
+  BenchReport run(String dataset) throws InterruptedException {
     BenchReport.Cluster cluster = session.describeCluster();
-    Stored stored = storeDataset();
+    Stored stored = storeDataset(dataset);
     SampleStatistics starts = measureStarts(stored.dataset());
     List<BenchReport.Training> trainings = new ArrayList<>();
-    for (ModelType model : plan.models()) {
+    for (ModelType model : models) {
       trainings.add(measureTraining(model, stored.dataset()));
     }
     String obstacle = parallelObstacle();
@@ -65,7 +50,7 @@ final class ClusterBenchmark {
         Machine.here(),
         cluster,
         stored.dataset(),
-        plan.quick(),
+        quick,
         stored.store(),
         ChunkReadTimes.of(reader.metrics()),
         BenchReport.Start.of(starts),
@@ -75,10 +60,10 @@ final class ClusterBenchmark {
         parallel != null || obstacle != null ? obstacle : "both runs ran on the same worker");
   }
 
-  private Stored storeDataset() {
+  private Stored storeDataset(String dataset) {
     DatasetsClient datasets = session.client().datasets();
-    if (!plan.mnist()) {
-      return new Stored(datasets.find(plan.dataset()).id(), null);
+    if (!dataset.equals(TaskRequest.DEFAULT_DATASET)) {
+      return new Stored(datasets.find(dataset).id(), null);
     }
     session.notice("Storing MNIST twice ...");
     try {
@@ -93,11 +78,11 @@ final class ClusterBenchmark {
   }
 
   private Stored storeDataset(Supplier<StoreAnswer> call) {
-    long from = nanos.getAsLong();
+    long from = System.nanoTime();
     StoreAnswer first = call.get();
-    long between = nanos.getAsLong();
+    long between = System.nanoTime();
     StoreAnswer second = call.get();
-    long to = nanos.getAsLong();
+    long to = System.nanoTime();
     return new Stored(
         second.name(),
         new BenchReport.Store(
@@ -109,7 +94,7 @@ final class ClusterBenchmark {
     for (int start = 1; start <= STARTS; start++) {
       session.notice("Starting short run " + start + " of " + STARTS + " ...");
       reader.awaitFreeWorkers(1);
-      long from = nanos.getAsLong();
+      long from = System.nanoTime();
       try (BenchRun benchRun = submit(ModelType.MLP, dataset, "start " + start, false)) {
         millis.add((benchRun.awaitRunning() - from) / 1e6);
         benchRun.cancel();
@@ -124,7 +109,7 @@ final class ClusterBenchmark {
     session.notice("Training " + name + " ...");
     reader.awaitFreeWorkers(1);
     CheckpointCost before = CheckpointCost.of(reader.metrics());
-    try (BenchRun benchRun = submit(model, dataset, name, plan.quick())) {
+    try (BenchRun benchRun = submit(model, dataset, name, quick)) {
       RunView run = benchRun.awaitEnd();
       RunResult result = result(run);
       delays.addAll(benchRun.timings().delays());
@@ -142,7 +127,7 @@ final class ClusterBenchmark {
   }
 
   private @Nullable String parallelObstacle() {
-    if (!plan.models().contains(ModelType.MLP)) {
+    if (!models.contains(ModelType.MLP)) {
       return "mlp is not one of the models";
     }
     return reader.workerCount() < 2 ? "the cluster has only one worker" : null;
@@ -153,8 +138,8 @@ final class ClusterBenchmark {
       List<BenchReport.Training> trainings, String dataset) throws InterruptedException {
     session.notice("Training mlp on two workers at the same time ...");
     reader.awaitFreeWorkers(2);
-    try (BenchRun left = submit(ModelType.MLP, dataset, "mlp left", plan.quick());
-        BenchRun right = submit(ModelType.MLP, dataset, "mlp right", plan.quick())) {
+    try (BenchRun left = submit(ModelType.MLP, dataset, "mlp left", quick);
+        BenchRun right = submit(ModelType.MLP, dataset, "mlp right", quick)) {
       RunView one = left.awaitEnd();
       RunView other = right.awaitEnd();
       double both = result(one).imagesPerSecond() + result(other).imagesPerSecond();

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** The computer on which the bench runs. */
-record Machine(int cores, String processor, String java) {
+public record Machine(int cores, String processor, String java) {
   private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
 
-  static Machine here() {
+  public static Machine here() {
     return new Machine(
         Runtime.getRuntime().availableProcessors(),
         processor(CPU_INFO),

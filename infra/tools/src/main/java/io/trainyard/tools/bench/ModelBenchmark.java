@@ -80,9 +80,9 @@ final class ModelBenchmark {
     session.reader().awaitFreeWorkers(plan.workers());
     int threads = fastestThreads(like);
     session.notice("Training %s with PyTorch, threads: %d ...".formatted(name, threads));
-    long start = session.nanos().getAsLong();
+    long start = System.nanoTime();
     PeerRun peerRun = peer.train(plan.export(), model, like.training().hyperparameters(), threads);
-    double processSeconds = (session.nanos().getAsLong() - start) / 1e9;
+    double processSeconds = (System.nanoTime() - start) / 1e9;
     requireSameSize(like, peerRun);
     return new Turn(trainings, exact.imagesPerSecond(), onNewWorker, peerRun, processSeconds);
   }

@@ -114,7 +114,7 @@ final class ServingBenchmark {
     session.notice("Sending single rows: " + route + ", " + clients + " at a time ...");
     ExecutorService threads = Executors.newFixedThreadPool(clients);
     double before = masterSeconds();
-    long start = session.nanos().getAsLong();
+    long start = System.nanoTime();
     try {
       List<CompletableFuture<List<Double>>> sending =
           IntStream.range(0, clients)
@@ -179,12 +179,12 @@ final class ServingBenchmark {
   }
 
   private double seconds(Runnable work) {
-    long start = session.nanos().getAsLong();
+    long start = System.nanoTime();
     work.run();
     return secondsSince(start);
   }
 
   private double secondsSince(long start) {
-    return (session.nanos().getAsLong() - start) / 1e9;
+    return (System.nanoTime() - start) / 1e9;
   }
 }

@@ -1,7 +1,6 @@
 package io.trainyard.tools.soak;
 
 import io.trainyard.cli.terminal.TerminalOutput;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.supervise.ServiceStatus;
@@ -11,21 +10,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Injects the planned faults and measures the recovery from each of them. For one thread. */
 final class FaultInjector {
 
   private final FaultPlan plan;
-  private final SoakCluster cluster;
-  private final TrainyardClient master;
   private final ProcessSignals signals;
   private final RecoveryTimer recoveryTimer;
   private final ScheduledExecutorService schedule;
   private final TerminalOutput terminal;
-  private final LongSupplier nanos;
-  private final long startedAt;
+  private final long startedAt = System.nanoTime();
   private final List<InjectedFault> injected = new ArrayList<>();
 
   /** An injected fault, whose recovery may not be complete. */
@@ -52,40 +47,32 @@ final class FaultInjector {
   }
 
   FaultInjector(
-      FaultPlan plan,
-      SoakCluster cluster,
-      TrainyardClient master,
-      ProcessSignals signals,
+      long seed,
       RecoveryTimer recoveryTimer,
       ScheduledExecutorService schedule,
-      TerminalOutput terminal,
-      LongSupplier nanos) {
-    this.plan = plan;
-    this.cluster = cluster;
-    this.master = master;
-    this.signals = signals;
+      TerminalOutput terminal) {
+    this.plan = new FaultPlan(seed, SoakCluster.TOPOLOGY);
+    this.signals = recoveryTimer.cluster().signals();
     this.recoveryTimer = recoveryTimer;
     this.schedule = schedule;
     this.terminal = terminal;
-    this.nanos = nanos;
-    this.startedAt = nanos.getAsLong();
   }
 
   /** Injects the next fault; skips it if the service does not run. */
   void injectNext() {
     PlannedFault fault = plan.next();
-    Optional<ServiceStatus> service = cluster.service(fault.service());
+    Optional<ServiceStatus> service = recoveryTimer.cluster().service(fault.service());
     Optional<ProcessIdentity> process =
         service.flatMap(s -> Optional.ofNullable(s.pid())).flatMap(ProcessIdentity::of);
     if (process.isEmpty()) {
       terminal.notice(fault + " was skipped, because the service does not run");
       return;
     }
-    double at = (nanos.getAsLong() - startedAt) / 1e9;
+    double at = (System.nanoTime() - startedAt) / 1e9;
     terminal.notice(fault + " at " + Math.round(at) + " s");
     Optional<AffectedRun> run =
         service.get().kind() == ServiceKind.WORKER
-            ? AffectedRun.of(fault.service(), master.runs())
+            ? AffectedRun.of(fault.service(), recoveryTimer.master().runs())
             : Optional.empty();
     CompletableFuture<Double> up = inject(fault, process.get());
     CompletableFuture<Double> runs =

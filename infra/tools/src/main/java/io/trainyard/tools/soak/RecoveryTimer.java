@@ -9,18 +9,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /** Measures how long the cluster or a run takes to recover from a fault. Thread-safe. */
-record RecoveryTimer(
-    SoakCluster cluster, TrainyardClient master, Poller poller, LongSupplier nanos) {
+record RecoveryTimer(SoakCluster cluster, TrainyardClient master, Poller poller) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   /**
    * Seconds until the cluster is healthy and the service has a new process if its old one ended.
    */
   CompletableFuture<Double> untilUp(String service, Optional<Long> endedPid) {
-    long from = nanos.getAsLong();
+    long from = System.nanoTime();
     return poller.pollUntilPresent(
         () -> isReplaced(service, endedPid) && isUp() ? seconds(from) : Optional.empty(),
         POLL_INTERVAL);
@@ -28,7 +26,7 @@ record RecoveryTimer(
 
   /** Seconds until the run continues. */
   CompletableFuture<Double> untilContinued(AffectedRun run) {
-    long from = nanos.getAsLong();
+    long from = System.nanoTime();
     return poller.pollUntilPresent(
         () -> {
           try {
@@ -43,7 +41,7 @@ record RecoveryTimer(
   }
 
   private Optional<Double> seconds(long from) {
-    return Optional.of((nanos.getAsLong() - from) / 1e9);
+    return Optional.of((System.nanoTime() - from) / 1e9);
   }
 
   private boolean isReplaced(String service, Optional<Long> endedPid) {

@@ -1,13 +1,13 @@
 package io.trainyard.tools.soak;
 
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.tools.soak.SoakReport.DiskUse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 
 /** Records what the processes and the data of the soak's cluster use. Thread-safe. */
 final class ResourceHistory {
@@ -15,22 +15,19 @@ final class ResourceHistory {
 
   private final SoakCluster cluster;
   private final SoakRequestLog requestLog;
-  private final LongSupplier nanos;
-  private final long startedAt;
+  private final long startedAt = System.nanoTime();
   private final Map<String, Map<Long, List<ResourceSample>>> samples = new TreeMap<>();
   private final List<DiskUse> disk = new ArrayList<>();
   private final List<DiskSample> diskSamples = new ArrayList<>();
 
-  ResourceHistory(SoakCluster cluster, SoakRequestLog requestLog, LongSupplier nanos) {
+  ResourceHistory(SoakCluster cluster, SoakRequestLog requestLog) {
     this.cluster = cluster;
     this.requestLog = requestLog;
-    this.nanos = nanos;
-    this.startedAt = nanos.getAsLong();
   }
 
   /** Takes a sample of each process and of the disk. */
   void record() {
-    double minute = (nanos.getAsLong() - startedAt) / NANOS_PER_MINUTE;
+    double minute = (System.nanoTime() - startedAt) / NANOS_PER_MINUTE;
     List<ServiceStatus> services = cluster.services();
     try {
       DiskSample sample = DiskSample.of(cluster.folder(), cluster.dataFolder());

@@ -38,7 +38,7 @@ final class SoakCluster implements AutoCloseable {
   static final Topology TOPOLOGY = Topology.full();
 
   private final Console console;
-  private final ProcessSignals signals;
+  private final ProcessSignals signals = new ProcessSignals();
   private final boolean temporary;
   private final TrainyardHome home;
   private final SupervisorClient supervisor;
@@ -46,9 +46,8 @@ final class SoakCluster implements AutoCloseable {
   private volatile boolean kept;
   private boolean ended;
 
-  private SoakCluster(Console console, ProcessSignals signals, boolean temporary) {
+  private SoakCluster(Console console, boolean temporary) {
     this.console = console;
-    this.signals = signals;
     this.temporary = temporary;
     this.home = console.home();
     this.supervisor = new SupervisorClient(home);
@@ -61,11 +60,11 @@ final class SoakCluster implements AutoCloseable {
    * @param progress the console for the progress of the start
    * @throws LocalClusterException if a cluster already uses the folder, or the start fails
    */
-  static SoakCluster start(@Nullable Path folder, Console progress, ProcessSignals signals)
+  static SoakCluster start(@Nullable Path folder, Console progress)
       throws IOException, InterruptedException {
     Path path = folder == null ? Files.createTempDirectory("trainyard-soak-") : folder;
     Console console = progress.with(Map.of("TRAINYARD_HOME", path.toString()));
-    SoakCluster cluster = new SoakCluster(console, signals, folder == null);
+    SoakCluster cluster = new SoakCluster(console, folder == null);
     if (cluster.supervisor.process().isPresent()) {
       throw new LocalClusterException(
           "A cluster is already running in " + path + "; choose another --home.");
@@ -97,6 +96,10 @@ final class SoakCluster implements AutoCloseable {
       settings.put("TRAINYARD_RETENTION_TOPIC_MINUTES", "15");
     }
     return settings;
+  }
+
+  ProcessSignals signals() {
+    return signals;
   }
 
   Path folder() {

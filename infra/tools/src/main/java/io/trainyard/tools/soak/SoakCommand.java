@@ -5,7 +5,6 @@ import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.terminal.TerminalOutput;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -68,11 +67,8 @@ public final class SoakCommand implements Callable<Integer> {
   /** Prints the report before it stops the cluster, which takes a while. */
   private boolean soak(SoakExecution.Plan plan, TerminalOutput terminal)
       throws IOException, InterruptedException {
-    ProcessSignals signals = new ProcessSignals();
-    try (SoakCluster cluster = SoakCluster.start(home, terminal.errorConsole(), signals);
-        SoakExecution soakExecution =
-            new SoakExecution(
-                plan, cluster, signals, terminal, System::nanoTime, Clock.systemUTC())) {
+    try (SoakCluster cluster = SoakCluster.start(home, terminal.errorConsole());
+        SoakExecution soakExecution = new SoakExecution(plan, cluster, terminal)) {
       if (keep) {
         cluster.keep();
       }

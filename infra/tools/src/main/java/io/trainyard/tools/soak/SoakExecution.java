@@ -11,7 +11,6 @@ import io.trainyard.system.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,7 +18,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /** Runs load and faults on a cluster for a time and then checks the invariants. For one thread. */
 final class SoakExecution implements AutoCloseable {
@@ -35,15 +33,12 @@ final class SoakExecution implements AutoCloseable {
 
   private final Plan plan;
   private final SoakCluster cluster;
-  private final ProcessSignals signals;
   private final TerminalOutput terminal;
-  private final LongSupplier nanos;
   private final ScheduledExecutorService schedule;
   private final Poller poller;
   private final TrainyardClient client;
-  private final TrainyardClient master;
   private final SoakRequestLog requestLog = new SoakRequestLog();
-  private final ClusterStreamListener listener;
+  private final ClusterStreamListener listener = new ClusterStreamListener(Clock.systemUTC());
   private final ResourceHistory resourceHistory;
 
   /**
@@ -60,60 +55,39 @@ final class SoakExecution implements AutoCloseable {
     }
   }
 
-  SoakExecution(
-      Plan plan,
-      SoakCluster cluster,
-      ProcessSignals signals,
-      TerminalOutput terminal,
-      LongSupplier nanos,
-      Clock clock) {
+  SoakExecution(Plan plan, SoakCluster cluster, TerminalOutput terminal) {
     this.plan = plan;
     this.cluster = cluster;
-    this.signals = signals;
     this.terminal = terminal;
-    this.nanos = nanos;
-    this.listener = new ClusterStreamListener(clock);
     AtomicInteger number = new AtomicInteger();
     this.schedule =
         Executors.newScheduledThreadPool(
             THREADS, task -> DaemonThreads.unstarted("soak-" + number.incrementAndGet(), task));
     this.poller = new Poller(schedule);
     this.client = cluster.client();
-    this.master = cluster.master();
-    this.resourceHistory = new ResourceHistory(cluster, requestLog, nanos);
+    this.resourceHistory = new ResourceHistory(cluster, requestLog);
   }
 
   SoakReport run() throws InterruptedException {
     String dataset = dataset();
-    RecoveryTimer recoveryTimer = new RecoveryTimer(cluster, master, poller, nanos);
-    FaultInjector faults =
-        new FaultInjector(
-            new FaultPlan(plan.seed(), SoakCluster.TOPOLOGY),
-            cluster,
-            master,
-            signals,
-            recoveryTimer,
-            schedule,
-            terminal,
-            nanos);
-    RandomRunRequests runRequests =
-        new RandomRunRequests(client.runs(), requestLog, new SplittableRandom(plan.seed() + 2));
+    TrainyardClient master = cluster.master();
+    RecoveryTimer recoveryTimer = new RecoveryTimer(cluster, master, poller);
+    FaultInjector faults = new FaultInjector(plan.seed(), recoveryTimer, schedule, terminal);
+    SoakLoad load = new SoakLoad(client, dataset, requestLog, schedule, plan.seed());
     OldRunRemover remover =
         new OldRunRemover(
-            new MasterRequests(master, recoveryTimer), requestLog, plan.minRunAge(), nanos);
+            new OldRunRemover.MasterRequests(master, recoveryTimer),
+            requestLog,
+            plan.minRunAge(),
+            System::nanoTime);
     EventStream stream = client.stream(null, listener);
     try {
       if (!FutureWait.completesWithin(listener.connected(), CONNECT_TIMEOUT)) {
         throw new TrainyardException(ErrorCode.NOT_READY, "The live stream cannot be opened.");
       }
-      runLoadAndFaults(
-          new LoadGenerator(client, dataset, requestLog, plan.seed() + 1),
-          runRequests,
-          faults,
-          remover);
+      runLoadAndFaults(load, faults, remover);
       SoakFinalChecks checks =
-          new SoakFinalChecks(
-              master, recoveryTimer, poller, requestLog, runRequests, listener, terminal);
+          new SoakFinalChecks(recoveryTimer, requestLog, load, listener, terminal);
       checks.run(plan.ending(), remover.stop());
       return report(dataset, faults, checks);
     } finally {
@@ -135,19 +109,13 @@ final class SoakExecution implements AutoCloseable {
   }
 
   /** Runs load, requests and faults for the planned time, and then thaws all processes. */
-  private void runLoadAndFaults(
-      LoadGenerator loadGenerator,
-      RandomRunRequests runRequests,
-      FaultInjector faults,
-      OldRunRemover remover)
+  private void runLoadAndFaults(SoakLoad load, FaultInjector faults, OldRunRemover remover)
       throws InterruptedException {
-    ShortVisits visits =
-        new ShortVisits(client, requestLog, schedule, new SplittableRandom(plan.seed() + 3));
     List<ScheduledFuture<?>> work =
         List.of(
-            repeat(Duration.ZERO, SUBMIT_INTERVAL, loadGenerator::submitIfRoom),
-            repeat(REQUEST_INTERVAL, REQUEST_INTERVAL, runRequests::sendOne),
-            repeat(VISIT_INTERVAL, VISIT_INTERVAL, visits::visit),
+            repeat(Duration.ZERO, SUBMIT_INTERVAL, load::submitIfRoom),
+            repeat(REQUEST_INTERVAL, REQUEST_INTERVAL, load::sendRequest),
+            repeat(VISIT_INTERVAL, VISIT_INTERVAL, load::visit),
             repeat(SAMPLE_INTERVAL, SAMPLE_INTERVAL, resourceHistory::record),
             repeat(REMOVAL_INTERVAL, REMOVAL_INTERVAL, remover::removeDue),
             repeat(FIRST_FAULT_DELAY, plan.faultInterval(), faults::injectNext));
@@ -155,7 +123,7 @@ final class SoakExecution implements AutoCloseable {
     var unused = schedule.schedule(() -> over.complete(null), plan.minutes(), TimeUnit.MINUTES);
     FutureWait.await(over);
     work.forEach(task -> task.cancel(false));
-    signals.thawAll();
+    cluster.signals().thawAll();
     awaitEndOfWork(work);
     resourceHistory.record();
   }

@@ -1,6 +1,5 @@
 package io.trainyard.tools.soak;
 
-import io.trainyard.cli.await.Poller;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.AuditReport;
@@ -31,9 +30,8 @@ final class SoakFinalChecks {
 
   private final TrainyardClient master;
   private final RecoveryTimer recoveryTimer;
-  private final Poller poller;
   private final SoakRequestLog requestLog;
-  private final RandomRunRequests runRequests;
+  private final SoakLoad load;
   private final ClusterStreamListener listener;
   private final TerminalOutput terminal;
   private final List<String> violations = new ArrayList<>();
@@ -44,18 +42,15 @@ final class SoakFinalChecks {
   private volatile @Nullable AuditReport audit;
 
   SoakFinalChecks(
-      TrainyardClient master,
       RecoveryTimer recoveryTimer,
-      Poller poller,
       SoakRequestLog requestLog,
-      RandomRunRequests runRequests,
+      SoakLoad load,
       ClusterStreamListener listener,
       TerminalOutput terminal) {
-    this.master = master;
+    this.master = recoveryTimer.master();
     this.recoveryTimer = recoveryTimer;
-    this.poller = poller;
     this.requestLog = requestLog;
-    this.runRequests = runRequests;
+    this.load = load;
     this.listener = listener;
     this.terminal = terminal;
   }
@@ -81,7 +76,7 @@ final class SoakFinalChecks {
               + " minutes after the last fault.");
     }
     terminal.notice("Waiting for the end of all runs (" + requestLog.accepted().size() + ") ...");
-    if (!becomesTrue(() -> runRequests.resumeAll() && allEnded(), limit)) {
+    if (!becomesTrue(() -> load.resumeAll() && allEnded(), limit)) {
       requestLog.accepted().forEach(this::reportUnfinished);
     }
     if (!becomesTrue(this::slotsAreFree, FREE_SLOTS_TIMEOUT)) {
@@ -195,7 +190,7 @@ final class SoakFinalChecks {
 
   private boolean becomesTrue(BooleanSupplier condition, Duration limit)
       throws InterruptedException {
-    return poller.becomesTrue(condition, POLL_INTERVAL, limit);
+    return recoveryTimer.poller().becomesTrue(condition, POLL_INTERVAL, limit);
   }
 
   List<String> violations() {

@@ -4,6 +4,7 @@ import io.trainyard.cli.cluster.AuditText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
+import io.trainyard.tools.soak.SoakReport.DiskUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+/** Formats a soak report for people. */
 record SoakText(SoakReport report) {
 
   List<String> lines(Style style) {
@@ -29,7 +31,7 @@ record SoakText(SoakReport report) {
     lines.add("Attempts: " + counted(report.tally().attempts()));
     lines.add("Losses: " + counted(report.tally().losses()));
     lines.add(stream());
-    lines.addAll(new SoakResourceText(report).lines(style));
+    lines.addAll(resources(style));
     if (report.audit() != null) {
       new AuditText(report.audit()).lines(style).forEach(line -> lines.add("Audit: " + line));
     }
@@ -113,5 +115,89 @@ record SoakText(SoakReport report) {
       lines.add("The data and logs are in " + report.home() + ".");
     }
     return lines;
+  }
+
+  private List<String> resources(Style style) {
+    List<String> lines = new ArrayList<>();
+    for (Table table :
+        List.of(
+            processes(),
+            memoryKinds(),
+            sizes("TOPIC", report.topics()),
+            sizes("DISK", report.diskParts()))) {
+      if (!table.isEmpty()) {
+        lines.addAll(table.lines(style));
+      }
+    }
+    report.disk().forEach(disk -> lines.add(disk(disk)));
+    return lines;
+  }
+
+  private Table processes() {
+    Table table =
+        new Table(
+            "SERVICE",
+            ">MINUTES",
+            ">MB EARLY",
+            ">MB LATE",
+            ">MB LATE CHANGE",
+            ">FILES EARLY",
+            ">FILES LATE");
+    for (ResourceUse use : report.processes()) {
+      table.row(
+          use.service(),
+          Long.toString(Math.round(use.minutes())),
+          megabytes(use.earlyMemory()),
+          megabytes(use.lateMemory()),
+          megabytes(use.lateMemoryChange()),
+          Long.toString(use.earlyOpenFiles()),
+          Long.toString(use.lateOpenFiles()));
+    }
+    return table;
+  }
+
+  private Table memoryKinds() {
+    Table table = new Table("MB EARLY, LATE", ">JAVA HEAP", ">OTHER ANONYMOUS", ">MAPPED FILES");
+    for (ResourceUse use : report.processes()) {
+      table.row(
+          use.service(),
+          megabytes(use.heapMemory()),
+          megabytes(use.otherAnonymousMemory()),
+          megabytes(use.mappedFileMemory()));
+    }
+    return table;
+  }
+
+  private static Table sizes(String title, List<StoredSize> sizes) {
+    Table table = new Table(title, ">MB EARLY", ">MB LATE", ">MB LATE CHANGE", ">MB MAX");
+    for (StoredSize size : sizes) {
+      table.row(
+          size.name(),
+          tenths(size.earlyBytes()),
+          tenths(size.lateBytes()),
+          tenths(size.lateChangeBytes()),
+          tenths(size.maxBytes()));
+    }
+    return table;
+  }
+
+  private static String disk(DiskUse disk) {
+    return "Data after %s and %s: %s MB"
+        .formatted(
+            QuantityFormat.count(Math.round(disk.minute()), "minute"),
+            QuantityFormat.count(disk.runs(), "run"),
+            megabytes(disk.bytes()));
+  }
+
+  private static String megabytes(EarlyAndLate bytes) {
+    return megabytes(bytes.early()) + ", " + megabytes(bytes.late());
+  }
+
+  private static String megabytes(long bytes) {
+    return Long.toString(Math.round(bytes / 1e6));
+  }
+
+  private static String tenths(long bytes) {
+    return String.format(Locale.ROOT, "%.1f", Math.round(bytes / 1e5) / 10.0);
   }
 }

@@ -1,10 +1,14 @@
 package io.trainyard.tools.window;
 
+import io.trainyard.contract.codec.Json;
+import io.trainyard.tools.bench.ChartBenchReport;
 import io.trainyard.tools.bench.ChartBenchReport.DrawingMethod;
 import io.trainyard.tools.bench.ChartBenchReport.Frames;
-import io.trainyard.tools.bench.ChartBenchReport.ProcessOutput;
 import io.trainyard.tools.bench.ChartBenchReport.RunsTable;
+import io.trainyard.tools.bench.Machine;
+import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,7 +24,7 @@ import javafx.stage.Stage;
  * Measures the frame times of this program's chart and of two others while points arrive. Do not
  * use it on the JavaFX thread.
  */
-record ChartBench(int seconds) {
+public record ChartBench(int seconds) {
   private static final int SERIES = 5;
   private static final int POINTS_PER_SECOND = 100;
   private static final int OWN_POINTS = 1_000_000;
@@ -29,7 +33,23 @@ record ChartBench(int seconds) {
   private static final double WIDTH = 1_000;
   private static final double HEIGHT = 600;
 
-  ProcessOutput run() throws Exception {
+  /**
+   * Prints the report as JSON, alone on standard output. The only argument is the duration of each
+   * measurement in seconds.
+   */
+  public static void main(String[] args) throws Exception {
+    PrintStream out = System.out;
+    System.setOut(System.err);
+    CountDownLatch started = new CountDownLatch(1);
+    Platform.startup(started::countDown);
+    started.await();
+    Platform.setImplicitExit(false);
+    out.println(Json.text(new ChartBench(Integer.parseInt(args[0])).run()));
+    out.flush();
+    System.exit(0);
+  }
+
+  private ChartBenchReport run() throws Exception {
     Frames own = measure(MeasuredChart::trainyard, OWN_POINTS);
     Frames javaFx = measure(MeasuredChart::javaFx, OTHER_POINTS);
     Frames jFreeChart = measure(MeasuredChart::jFreeChart, OTHER_POINTS);
@@ -39,7 +59,7 @@ record ChartBench(int seconds) {
             compared("JavaFX LineChart", javaFx, own),
             compared("JFreeChart XYSeries", jFreeChart, own));
     RunsTable table = new RunsTableBench(seconds).run();
-    return new ProcessOutput(SERIES, POINTS_PER_SECOND, seconds, entries, table);
+    return new ChartBenchReport(Machine.here(), SERIES, POINTS_PER_SECOND, seconds, entries, table);
   }
 
   private static DrawingMethod compared(String name, Frames stats, Frames own) {

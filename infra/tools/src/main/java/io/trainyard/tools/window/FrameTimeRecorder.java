@@ -2,17 +2,17 @@ package io.trainyard.tools.window;
 
 import io.trainyard.tools.bench.ChartBenchReport.Frames;
 import java.util.Arrays;
+import java.util.stream.DoubleStream;
 import javafx.animation.AnimationTimer;
 
 /**
  * Measures the time from one frame to the next. Use it on the JavaFX thread, except {@link #count}.
  */
 final class FrameTimeRecorder {
-  private static final int FIRST_CAPACITY = 1_024;
+
   private static final double NANOS = 1e6;
 
-  private double[] millis = new double[FIRST_CAPACITY];
-  private int count;
+  private final DoubleStream.Builder millis = DoubleStream.builder();
   private long before = System.nanoTime();
   private volatile long from = Long.MAX_VALUE;
   private final AnimationTimer timer =
@@ -33,14 +33,9 @@ final class FrameTimeRecorder {
   }
 
   private void frame(long now) {
-    if (now < from) {
-      before = now;
-      return;
+    if (now >= from) {
+      millis.add((now - Math.max(before, from)) / NANOS);
     }
-    if (count == millis.length) {
-      millis = Arrays.copyOf(millis, 2 * count);
-    }
-    millis[count++] = (now - Math.max(before, from)) / NANOS;
     before = now;
   }
 
@@ -48,9 +43,8 @@ final class FrameTimeRecorder {
   Frames stop() {
     timer.stop();
     frame(System.nanoTime());
-    double[] sorted = Arrays.copyOf(millis, count);
-    Arrays.sort(sorted);
-    return new Frames(count, at(sorted, 0.5), at(sorted, 0.99), sorted[count - 1]);
+    double[] sorted = millis.build().sorted().toArray();
+    return new Frames(sorted.length, at(sorted, 0.5), at(sorted, 0.99), sorted[sorted.length - 1]);
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.cli.ExampleRuns;
 import io.trainyard.cli.text.Style;
 import io.trainyard.contract.cluster.AuditReport;
+import io.trainyard.tools.soak.SoakReport.DiskUse;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
