@@ -1,9 +1,7 @@
 package io.trainyard.desktop.chart;
 
-import io.trainyard.system.thread.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,23 +30,12 @@ public final class ChartFrameScheduler implements AutoCloseable {
   private record FrameInput(List<ChartSeries> series, ChartFrameRequest request, long version) {}
 
   /**
-   * Starts the background thread.
+   * Schedules no frames until {@link #scheduleFrame} is called.
    *
    * @param ui runs work on the JavaFX thread
    * @param screen receives each frame on the JavaFX thread
-   * @param framesPerSecond the highest frame rate, read again before each frame
+   * @param thread a single thread, which {@link #close} ends
    */
-  public ChartFrameScheduler(
-      ValueAxisRange scale, Executor ui, Consumer<ChartFrame> screen, IntSupplier framesPerSecond) {
-    this(
-        scale,
-        ui,
-        screen,
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("charts")));
-    scheduleFrame(framesPerSecond);
-  }
-
-  /** For tests: schedules no frames by itself. */
   ChartFrameScheduler(
       ValueAxisRange scale,
       Executor ui,

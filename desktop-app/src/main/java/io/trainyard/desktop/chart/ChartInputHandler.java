@@ -5,7 +5,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Zoom and cursor by mouse and keyboard: drag selects a range, Ctrl and the wheel zoom, a double
@@ -22,7 +21,6 @@ final class ChartInputHandler {
   private final PlotArea plotArea;
   private final CursorLayer cursor;
   private double pressed = Double.NaN;
-  private @Nullable ChartFrame currentFrame;
 
   ChartInputHandler(SharedChartSettings settings, PlotArea plotArea, CursorLayer cursor) {
     this.settings = settings;
@@ -38,10 +36,6 @@ final class ChartInputHandler {
     node.addEventHandler(MouseEvent.MOUSE_RELEASED, this::released);
     node.addEventHandler(ScrollEvent.SCROLL, this::scrolled);
     node.addEventHandler(KeyEvent.KEY_PRESSED, this::key);
-  }
-
-  void setFrame(ChartFrame next) {
-    currentFrame = next;
   }
 
   private void moved(MouseEvent event) {
@@ -79,7 +73,7 @@ final class ChartInputHandler {
   }
 
   private void scrolled(ScrollEvent event) {
-    ChartFrame frame = currentFrame;
+    ChartFrame frame = plotArea.frame();
     if (frame != null && event.isControlDown() && event.getDeltaY() != 0) {
       double factor = event.getDeltaY() > 0 ? ZOOM_IN : 1 / ZOOM_IN;
       zoom(frame.x().zoomed(plotArea.valueAt(event.getX()), factor));
@@ -88,7 +82,7 @@ final class ChartInputHandler {
   }
 
   private void key(KeyEvent event) {
-    ChartFrame frame = currentFrame;
+    ChartFrame frame = plotArea.frame();
     if (frame == null) {
       return;
     }
@@ -117,7 +111,7 @@ final class ChartInputHandler {
   }
 
   private void zoom(AxisRange wanted) {
-    ChartFrame frame = currentFrame;
+    ChartFrame frame = plotArea.frame();
     if (frame != null && wanted.width() > 0) {
       AxisRange within = wanted.within(frame.fullRange());
       settings.zoom().set(within.width() >= frame.fullRange().width() ? null : within);

@@ -8,10 +8,12 @@ import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.DoubleFunction;
 import java.util.function.IntSupplier;
 import javafx.geometry.Insets;
@@ -36,7 +38,6 @@ public final class LiveChart extends Region implements AutoCloseable {
   private final PlotArea plotArea;
   private final FlagLayer flagLayer;
   private final CursorLayer cursorLayer;
-  private final ChartInputHandler inputHandler;
   private final Label hint = LabelFactory.placeholder("");
   private final AxisTitles titles = new AxisTitles(PlotArea.MARGINS);
   private final ChartFrameScheduler scheduler;
@@ -44,7 +45,6 @@ public final class LiveChart extends Region implements AutoCloseable {
   private List<ChartSeries> allSeries = List.of();
   private List<ChartFlag> flags = List.of();
   private boolean active;
-  private @Nullable ChartFrame currentFrame;
 
   /**
    * The description of a chart.
@@ -93,8 +93,13 @@ public final class LiveChart extends Region implements AutoCloseable {
     this.plotArea = new PlotArea(new ChartTheme(activeTheme), texts.locale());
     this.flagLayer = new FlagLayer(plotArea);
     this.cursorLayer = new CursorLayer(plotArea);
-    this.inputHandler = new ChartInputHandler(settings, plotArea, cursorLayer);
-    this.scheduler = new ChartFrameScheduler(config.scale(), ui, this::show, framesPerSecond);
+    this.scheduler =
+        new ChartFrameScheduler(
+            config.scale(),
+            ui,
+            this::show,
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("charts")));
+    scheduler.scheduleFrame(framesPerSecond);
     build();
     configure(config);
     bind();
@@ -114,7 +119,7 @@ public final class LiveChart extends Region implements AutoCloseable {
   }
 
   private void bind() {
-    inputHandler.listenTo(this);
+    new ChartInputHandler(settings, plotArea, cursorLayer).listenTo(this);
     settings.smoothing().addListener((p, before, now) -> requestFrame());
     settings.logarithmic().addListener((p, before, now) -> requestFrame());
     settings.axis().addListener((p, before, now) -> requestFrame());
@@ -162,7 +167,7 @@ public final class LiveChart extends Region implements AutoCloseable {
 
   /** The last frame drawn; null before the first. */
   public @Nullable ChartFrame frame() {
-    return currentFrame;
+    return plotArea.frame();
   }
 
   private void requestFrame() {
@@ -181,9 +186,8 @@ public final class LiveChart extends Region implements AutoCloseable {
   }
 
   private void show(ChartFrame next) {
-    boolean moved = currentFrame == null || !currentFrame.x().equals(next.x());
-    currentFrame = next;
-    inputHandler.setFrame(next);
+    ChartFrame before = frame();
+    boolean moved = before == null || !before.x().equals(next.x());
     plotArea.show(next);
     titles.show(
         texts.get(next.axis() == Axis.TIME ? "chart.axis.time" : "chart.axis." + settings.unit()),
@@ -197,7 +201,7 @@ public final class LiveChart extends Region implements AutoCloseable {
   }
 
   private void drawFlags() {
-    ChartFrame frame = currentFrame;
+    ChartFrame frame = frame();
     if (frame == null || frame.isEmpty()) {
       flagLayer.show(List.of(), ChartFlag::iteration);
     } else if (frame.axis() == Axis.ITERATION) {
@@ -209,7 +213,7 @@ public final class LiveChart extends Region implements AutoCloseable {
   }
 
   private void updateCursor() {
-    ChartFrame frame = currentFrame;
+    ChartFrame frame = frame();
     double at = settings.cursor().get();
     if (frame == null || frame.isEmpty() || Double.isNaN(at)) {
       cursorLayer.hide();

@@ -8,7 +8,7 @@ import java.util.Locale;
 import javafx.geometry.Insets;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.fx.ChartCanvas;
-import org.jfree.chart.plot.XYPlot;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The axes, the grid and the curves of a chart, drawn by JFreeChart. The margins are fixed, so that
@@ -32,23 +32,22 @@ final class PlotArea {
   private static final double Y_TICK_DISTANCE = 36;
   private static final double LOG_TICK_DISTANCE = 18;
 
-  private final ChartFrameDataset dataset = new ChartFrameDataset();
   private final ChartTheme chartTheme;
   private final GivenTicksAxis xAxis = new GivenTicksAxis();
   private final GivenTicksAxis yAxis = new GivenTicksAxis();
 
-  private final XYPlot plot;
+  private final CurvePlot plot;
   private final JFreeChart chart;
   private final ChartCanvas canvas;
   private final Locale locale;
-  private double end = 1;
+  private @Nullable ChartFrame currentFrame;
   private boolean percent;
 
   PlotArea(ChartTheme chartTheme, Locale locale) {
     this.chartTheme = chartTheme;
     this.locale = locale;
 
-    this.plot = new XYPlot(dataset, xAxis, yAxis, new CurveRenderer(chartTheme::series));
+    this.plot = new CurvePlot(xAxis, yAxis, chartTheme::series);
     this.chart = ChartTheme.bareChart(plot, MARGINS);
     plot.setDomainGridlinesVisible(false);
     this.canvas = chartTheme.canvas(chart);
@@ -58,6 +57,11 @@ final class PlotArea {
   /** Sets whether the vertical axis has fractions of 1, which it labels in percent. */
   void showPercent(boolean wanted) {
     percent = wanted;
+  }
+
+  /** The last frame drawn; null before the first. */
+  @Nullable ChartFrame frame() {
+    return currentFrame;
   }
 
   ChartCanvas canvas() {
@@ -77,11 +81,11 @@ final class PlotArea {
   /** Draws a frame; JFreeChart gets one change event for it. */
   void show(ChartFrame frame) {
     chart.setNotify(false);
-    dataset.setCurves(frame.curves());
+    currentFrame = frame;
+    plot.setCurves(frame.curves());
     double minStep = frame.axis() == Axis.ITERATION ? 1 : 0;
     xAxis.setTicks(pixels -> linearTicks(xAxis, pixels / X_TICK_DISTANCE, minStep, false));
-    end = frame.x().to();
-    xAxis.setRange(frame.x().from(), end + frame.x().width() * DOT_ROOM / width());
+    xAxis.setRange(frame.x().from(), frame.x().to() + frame.x().width() * DOT_ROOM / width());
     yAxis.setLogarithmic(frame.logarithmic());
     yAxis.setTicks(
         pixels ->
@@ -138,6 +142,7 @@ final class PlotArea {
   /** The value of the horizontal axis at an x coordinate, limited to the visible range. */
   double valueAt(double pixel) {
     double fraction = Math.min(1, Math.max(0, (pixel - LEFT) / width()));
+    double end = currentFrame == null ? 1 : currentFrame.x().to();
     return Math.min(end, shown().from() + fraction * shown().width());
   }
 

@@ -5,6 +5,7 @@ import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.ThemePalette;
+import java.awt.geom.Line2D;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +125,19 @@ public abstract class ItemChart extends ItemPlot {
   }
 
   private double distance(Item item, Point2D at) {
-    return PolylineDistance.of(places(item).stream().map(this::pixel).toList(), at);
+    return distanceToLine(places(item).stream().map(this::pixel).toList(), at);
+  }
+
+  /** The shortest distance from a point to a line with at least one corner. */
+  static double distanceToLine(List<Point2D> corners, Point2D from) {
+    double shortest = corners.get(0).distance(from);
+    for (int i = 1; i < corners.size(); i++) {
+      Point2D start = corners.get(i - 1);
+      Point2D end = corners.get(i);
+      Line2D segment = new Line2D.Double(start.getX(), start.getY(), end.getX(), end.getY());
+      shortest = Math.min(shortest, segment.ptSegDist(from.getX(), from.getY()));
+    }
+    return shortest;
   }
 
   private void clicked(MouseEvent event) {
