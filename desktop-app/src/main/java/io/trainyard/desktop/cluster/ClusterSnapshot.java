@@ -46,6 +46,10 @@ public record ClusterSnapshot(
     searches = List.copyOf(searches);
   }
 
+  public ClusterSnapshot withRuns(List<RunView> others) {
+    return new ClusterSnapshot(cluster, kafka, others, searches, datasets, at, rights);
+  }
+
   public Person me() {
     return rights.person();
   }

@@ -64,8 +64,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   private @Nullable ScheduledFuture<?> polling;
 
   // Used only by the polling thread, except address and client.
-  private final KnownRuns knownRuns = new KnownRuns();
-  private final RunListPoller runListPoller = new RunListPoller(knownRuns);
+  private final RunListPoller runListPoller = new RunListPoller();
   private volatile @Nullable ClusterAddress address;
   private volatile @Nullable TrainyardClient client;
   private @Nullable EventStream stream;
@@ -145,18 +144,8 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   public void updateRun(RunView run) {
     onPollingThread(
         () -> {
-          knownRuns.update(List.of(run));
-          ClusterSnapshot last = lastSnapshot;
-          publish(
-              lastState,
-              new ClusterSnapshot(
-                  last.cluster(),
-                  last.kafka(),
-                  knownRuns.newestFirst(),
-                  last.searches(),
-                  last.datasets(),
-                  last.at(),
-                  last.rights()));
+          runListPoller.put(run);
+          publish(lastState, lastSnapshot.withRuns(runListPoller.newestFirst()));
         });
   }
 
@@ -260,7 +249,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
           new ClusterSnapshot(
               view,
               kafka,
-              knownRuns.newestFirst(),
+              runListPoller.newestFirst(),
               searches,
               datasetNames.names(),
               clock.instant(),
@@ -329,7 +318,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
 
   /** A cluster without trials has no searches to show. */
   private void pollSearches(TrainyardClient now) {
-    if (knownRuns.haveTrials() && searchesAt.plus(SEARCHES_INTERVAL).isBefore(clock.instant())) {
+    if (runListPoller.hasTrials() && searchesAt.plus(SEARCHES_INTERVAL).isBefore(clock.instant())) {
       searchesAt = clock.instant();
       searches = now.searches().list().searches();
     }

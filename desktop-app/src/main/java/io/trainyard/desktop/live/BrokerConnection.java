@@ -1,7 +1,9 @@
 package io.trainyard.desktop.live;
 
 import io.trainyard.desktop.live.RunDataReader.Location;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -67,5 +69,23 @@ final class BrokerConnection {
     if (reading != null) {
       reading.wakeUp();
     }
+  }
+
+  /**
+   * Removes loopback addresses ({@code host:port}) if the master is on another computer, because
+   * here they would lead to other programs.
+   */
+  static List<String> reachable(List<String> brokers, URI master) {
+    return isLoopback(master.getHost())
+        ? brokers
+        : brokers.stream()
+            .filter(broker -> !isLoopback(broker.substring(0, broker.lastIndexOf(':'))))
+            .toList();
+  }
+
+  private static boolean isLoopback(String host) {
+    return host.equalsIgnoreCase("localhost")
+        || host.startsWith("127.")
+        || host.matches("\\[?::1]?");
   }
 }

@@ -2,18 +2,22 @@ package io.trainyard.desktop.live;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -34,7 +38,7 @@ final class KafkaRunDataReader implements RunDataReader {
   private final TopicPartition metrics;
   private final TopicPartition logs;
 
-  KafkaRunDataReader(Location location) {
+  private KafkaRunDataReader(Location location) {
     this.location = location;
     this.metrics = new TopicPartition(Topics.METRICS.topicName(), location.metrics().partition());
     this.logs = new TopicPartition(Topics.LOGS.topicName(), location.logs().partition());
@@ -42,6 +46,20 @@ final class KafkaRunDataReader implements RunDataReader {
         new KafkaConsumer<>(
             settings(location), new StringDeserializer(), new ByteArrayDeserializer());
     consumer.assign(List.of(this.metrics, this.logs));
+  }
+
+  /**
+   * Connects with Kafka brokers, unless another user has taken the port of one.
+   *
+   * @param ownerCheck throws a TrainyardException if a broker must not get the password
+   */
+  static RunDataReader open(Location location, Consumer<URI> ownerCheck) {
+    try {
+      location.brokers().forEach(broker -> ownerCheck.accept(URI.create("kafka://" + broker)));
+    } catch (TrainyardException e) {
+      throw new KafkaException(e.getMessage(), e);
+    }
+    return new KafkaRunDataReader(location);
   }
 
   private static Map<String, Object> settings(Location location) {

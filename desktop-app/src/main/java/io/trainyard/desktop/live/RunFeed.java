@@ -68,7 +68,7 @@ final class RunFeed implements LiveFeeds.Feed {
         cluster,
         runId,
         delivery,
-        new KafkaReaderFactory(broker -> cluster.get().checkOwner(broker)),
+        location -> KafkaRunDataReader.open(location, broker -> cluster.get().checkOwner(broker)),
         BROKER_RETRY_INTERVAL);
   }
 
@@ -139,7 +139,7 @@ final class RunFeed implements LiveFeeds.Feed {
     var unused = history.start();
     TrainyardClient client = cluster.get();
     List<String> addresses =
-        ReachableBrokers.fromHere(client.cluster().view().kafka(), client.master());
+        BrokerConnection.reachable(client.cluster().view().kafka(), client.master());
     // People get no secret of the brokers.
     boolean useBrokers = !addresses.isEmpty() && client.people().me().submitter() == null;
     Map<String, String> login = useBrokers ? client.cluster().kafkaClient().properties() : Map.of();

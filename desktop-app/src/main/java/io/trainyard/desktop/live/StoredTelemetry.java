@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The history of a run, with as many metrics as a chart needs.
  *
- * @param end where live data continues; null from an older master
+ * @param end where live data continues; null if the master does not know it
  * @param series null unless the run is that of a script
  */
 record StoredTelemetry(

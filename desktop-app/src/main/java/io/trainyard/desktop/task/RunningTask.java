@@ -1,8 +1,6 @@
 package io.trainyard.desktop.task;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
@@ -22,8 +20,8 @@ public final class RunningTask {
   private final ReadOnlyDoubleWrapper fraction =
       new ReadOnlyDoubleWrapper(TaskProgressReporter.UNKNOWN);
   private final BooleanProperty ended = new SimpleBooleanProperty(false);
-  private final AtomicBoolean cancelled = new AtomicBoolean();
-  private final AtomicReference<@Nullable Thread> worker = new AtomicReference<>();
+  private volatile boolean cancelled;
+  private @Nullable Thread worker;
 
   RunningTask(String title, Executor ui) {
     this.title = title;
@@ -62,28 +60,27 @@ public final class RunningTask {
   }
 
   private synchronized void interrupt() {
-    cancelled.set(true);
-    Thread working = worker.get();
-    if (working != null) {
-      working.interrupt();
+    cancelled = true;
+    if (worker != null) {
+      worker.interrupt();
     }
   }
 
   public boolean isCancelled() {
-    return cancelled.get();
+    return cancelled;
   }
 
   /** Returns false if the task was cancelled before. */
   synchronized boolean attachThread() {
-    worker.set(Thread.currentThread());
+    worker = Thread.currentThread();
     return !isCancelled();
   }
 
   /** Releases the thread, which then works for other tasks and must not be interrupted. */
   synchronized void detachThread() {
-    worker.set(null);
+    worker = null;
     if (Thread.interrupted()) {
-      cancelled.set(true);
+      cancelled = true;
     }
   }
 

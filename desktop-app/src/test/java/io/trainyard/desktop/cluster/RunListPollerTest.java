@@ -17,19 +17,19 @@ class RunListPollerTest {
 
   private final List<RunView> cluster = new ArrayList<>();
   private final List<RunQuery> requests = new ArrayList<>();
-  private final KnownRuns known = new KnownRuns();
-  private final RunListPoller poller = new RunListPoller(known);
+
+  private final RunListPoller poller = new RunListPoller();
 
   @Test
   void theFirstPollGetsOnlyTheNewestRunsAndTheSecondAll() {
     submit(1_200);
 
     poll(0);
-    assertThat(known.size()).isEqualTo(500);
+    assertThat(poller.newestFirst()).hasSize(500);
     assertThat(requests).hasSize(1);
 
     poll(1);
-    assertThat(known.size()).isEqualTo(1_200);
+    assertThat(poller.newestFirst()).hasSize(1_200);
     assertThat(requests).hasSize(4);
   }
 
@@ -45,7 +45,7 @@ class RunListPollerTest {
       poll(second);
     }
 
-    assertThat(known.size()).isEqualTo(1_201);
+    assertThat(poller.newestFirst()).hasSize(1_201);
     assertThat(requests)
         .hasSize(38)
         .allMatch(query -> query.sort() == RunQuery.Sort.CHANGED && query.limit() == 50);
@@ -60,7 +60,7 @@ class RunListPollerTest {
     poll(1);
     poll(2);
 
-    assertThat(known.size()).isEqualTo(9);
+    assertThat(poller.newestFirst()).hasSize(9);
   }
 
   private void submit(int count) {

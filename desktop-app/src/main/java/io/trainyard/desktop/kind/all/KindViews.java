@@ -58,14 +58,11 @@ public final class KindViews {
         }
       };
 
-  /** The view for a kind of data that only a newer master knows. */
-  private static final KindView UNKNOWN = new KindView() {};
-
   private KindViews() {}
 
   /** The view for the kind that a dataset or the preview of an upload names. */
   public static KindView of(String manifestKind) {
-    return DatasetKind.named(manifestKind).map(KindViews::of).orElse(UNKNOWN);
+    return of(DatasetKind.named(manifestKind).orElseThrow());
   }
 
   private static KindView of(DatasetKind kind) {

@@ -34,19 +34,31 @@ public final class DrawingPad extends Region {
 
   private final ActiveTheme activeTheme;
 
+  private final boolean drawable;
+  private final String hint;
   private final Consumer<HandDrawing> onChange;
+  private final Runnable onChoose;
   private final ChangeListener<Theme> redraw = (theme, before, next) -> draw();
   private HandDrawing drawing = HandDrawing.EMPTY;
   private @Nullable Image picture;
-  private String hint = "";
-  private boolean drawable = true;
-  private Runnable onChoose = () -> {};
 
-  /** {@code onChange} is called after each change by the user, including clearing. */
-  DrawingPad(ActiveTheme activeTheme, Consumer<HandDrawing> onChange) {
+  /**
+   * Lets the user draw, or else choose a file with a click. The empty canvas shows the hint. {@code
+   * onChange} is called after each change by the user, including clearing.
+   */
+  DrawingPad(
+      ActiveTheme activeTheme,
+      boolean drawable,
+      String hint,
+      Consumer<HandDrawing> onChange,
+      Runnable onChoose) {
     this.activeTheme = activeTheme;
-
+    this.drawable = drawable;
+    this.hint = hint;
     this.onChange = onChange;
+    this.onChoose = onChoose;
+    setAccessibleText(hint);
+    setCursor(drawable ? Cursor.CROSSHAIR : Cursor.HAND);
     getStyleClass().add("drawing-pad");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
 
@@ -62,18 +74,6 @@ public final class DrawingPad extends Region {
     setOnKeyPressed(this::keyPressed);
     // The theme outlives the pad, which is replaced with the model.
     activeTheme.theme().addListener(new WeakChangeListener<>(redraw));
-  }
-
-  /** Lets the user draw, or else choose a file with a click. The empty canvas shows the hint. */
-  void setUse(boolean forDrawing, String emptyHint) {
-    drawable = forDrawing;
-    hint = emptyHint;
-    setAccessibleText(emptyHint);
-    setCursor(forDrawing ? Cursor.CROSSHAIR : Cursor.HAND);
-  }
-
-  void setOnChoose(Runnable action) {
-    onChoose = action;
   }
 
   private void choose() {

@@ -48,15 +48,15 @@ final class PictureInput implements ItemInput {
     this.texts = context.texts();
     this.questions = questions;
     this.detects = items.detects();
-    this.pad = new DrawingPad(context.activeTheme(), this::drawn);
+    String hint = texts.get(items.drawable() ? "models.drawHint" : "models.dropHint");
+    this.pad =
+        new DrawingPad(context.activeTheme(), items.drawable(), hint, this::drawn, this::choose);
     this.pictures = files.pictures();
     Node[] buttons = {pictures, files.folder(), Buttons.of(texts.get("models.clear"), pad::clear)};
     card = detects ? bar(buttons) : card(buttons, items.drawable());
   }
 
   private Node card(Node[] buttons, boolean drawable) {
-    pad.setUse(drawable, texts.get(drawable ? "models.drawHint" : "models.dropHint"));
-    pad.setOnChoose(this::choose);
     VBox.setVgrow(pad, Priority.ALWAYS);
     TitledCard titled =
         new TitledCard(texts.get("models.draw"), pad, fileName, new FlowPane(8, 8, buttons));

@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -56,7 +57,9 @@ final class SoundInput implements ItemInput {
   private final Button record = Buttons.of("", this::toggleRecording);
   private final TitledCard card;
   private @Nullable RunningTask task;
-  private @Nullable MicrophoneTake take;
+
+  /** Ends the running recording when it is set; null while there is none. */
+  private @Nullable AtomicBoolean finished;
 
   /** The latest file that proved longer than a clip. */
   private @Nullable Path longFile;
@@ -136,24 +139,25 @@ final class SoundInput implements ItemInput {
   }
 
   private void toggleRecording() {
-    if (take != null) {
-      take.finish();
+    if (finished != null) {
+      finished.set(true);
       return;
     }
     stop();
     player.stop();
     questions.askNothing();
-    MicrophoneTake started = new MicrophoneTake();
-    setTake(started);
+    AtomicBoolean started = new AtomicBoolean();
+    setRecording(started);
     WaveformView live = new WaveformView();
     stage.getChildren().setAll(framed(live));
     ObjIntConsumer<float[]> show =
-        (clip, count) -> context.tasks().ui().execute(() -> showTake(started, live, clip, count));
+        (clip, count) ->
+            context.tasks().ui().execute(() -> showRecording(started, live, clip, count));
     task =
         context.start(
             BackgroundTask.unlisted(
                     texts.get("sound.record"),
-                    progress -> started.record(player.device(), samples, show))
+                    progress -> player.device().recordClip(samples, started::get, show))
                 .onSuccess(this::recorded)
                 .onFailure(this::cannotRecord));
   }
@@ -164,8 +168,8 @@ final class SoundInput implements ItemInput {
     refuse("sound.noMicrophone");
   }
 
-  private void showTake(MicrophoneTake of, WaveformView live, float[] clip, int count) {
-    if (!of.equals(take)) {
+  private void showRecording(AtomicBoolean of, WaveformView live, float[] clip, int count) {
+    if (!of.equals(finished)) {
       return;
     }
     if (!ClipView.isShown(card)) {
@@ -199,17 +203,17 @@ final class SoundInput implements ItemInput {
       task.cancel();
       task = null;
     }
-    if (take != null) {
-      take.finish();
+    if (finished != null) {
+      finished.set(true);
     }
-    setTake(null);
+    setRecording(null);
     String hint = texts.get("sound.drop", SoundKindView.seconds(texts, samples));
     stage.getChildren().setAll(framed(LabelFactory.wrapped(hint, "muted")));
     say("", false);
   }
 
-  private void setTake(@Nullable MicrophoneTake now) {
-    take = now;
+  private void setRecording(@Nullable AtomicBoolean now) {
+    finished = now;
     record.setText(texts.get(now == null ? "sound.record" : "sound.stop"));
     recordIcon.setIconCode(now == null ? Material2MZ.MIC : Material2MZ.STOP);
   }

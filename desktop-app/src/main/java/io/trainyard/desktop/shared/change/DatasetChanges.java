@@ -140,9 +140,12 @@ public final class DatasetChanges implements AutoCloseable {
 
   /** Returns the work that draws a new file as an item of the dataset that is shown now. */
   BlockingWork<Optional<ItemDrawing>> preview(Path file) {
-    KindView kind = KindViews.of(versions.get().map(all -> all.shown().kind()).orElse(""));
+    Optional<KindView> kind = versions.get().map(all -> KindViews.of(all.shown().kind()));
     Optional<String> run = runId;
-    return progress -> kind.preview(file, context.client().models(), run);
+    return progress ->
+        kind.isEmpty()
+            ? Optional.empty()
+            : kind.get().preview(file, context.client().models(), run);
   }
 
   /** Names the keys that decide about an item; empty if the dataset cannot be changed. */
@@ -241,9 +244,7 @@ public final class DatasetChanges implements AutoCloseable {
     actions.forEach(Runnable::run);
   }
 
-  /**
-   * Returns the allowed changes. Only the list of versions has them; elsewhere they are guessed.
-   */
+  /** Returns the allowed changes. They are guessed if the master could not determine them. */
   private AllowedChanges allowed(DatasetView dataset) {
     Optional<CodedReason> denial =
         context
@@ -263,7 +264,7 @@ public final class DatasetChanges implements AutoCloseable {
         : AllowedChanges.ALL;
   }
 
-  /** A removed dataset, or a master without versions, leaves the page as it is without them. */
+  /** If the dataset was removed, the page stays as it is, without versions. */
   private void failed(Exception failure) {
     loadFailed = !ClusterApi.isNotFound(failure);
     LOG.atDebug().setCause(failure).log("The versions of a dataset could not be loaded");

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.shared.change;
 
+import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.codec.TextEncoding;
 import io.trainyard.contract.dataset.VersionChanges;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -139,6 +141,30 @@ public record Draft(
 
   public boolean addsItems() {
     return decisions.values().stream().anyMatch(Decision::adds);
+  }
+
+  /** The decisions that give a label to a new file, or to an item in one. */
+  List<Decision> newLabels() {
+    return decisions.values().stream()
+        .filter(decision -> decision.subject().file() != null && decision.label() != null)
+        .toList();
+  }
+
+  /**
+   * The new labels as CSV, with the columns that {@code trainyard dataset change --labels} takes.
+   */
+  String labelsCsv() {
+    // Excel garbles umlauts in a file that does not begin with this mark.
+    StringBuilder csv =
+        new StringBuilder(
+            TextEncoding.BYTE_ORDER_MARK + Csv.line(List.of("file", "item", "label")));
+    for (Decision decision : newLabels()) {
+      Stream<String> cells =
+          Stream.of(decision.subject().file(), decision.subject().item(), decision.label())
+              .map(cell -> Objects.requireNonNullElse(cell, ""));
+      csv.append(Csv.lineWithoutFormulas(cells.toList()));
+    }
+    return csv.toString();
   }
 
   VersionChanges summary() {

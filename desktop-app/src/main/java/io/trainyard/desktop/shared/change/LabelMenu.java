@@ -6,6 +6,7 @@ import io.trainyard.desktop.control.NameDialog;
 import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,9 +30,7 @@ public final class LabelMenu extends MenuButton {
     this.give = give;
     getStyleClass().add("small");
     setMinWidth(USE_PREF_SIZE);
-    // An empty menu would not open.
-    getItems().add(new MenuItem(""));
-    setOnShowing(event -> fill());
+    Buttons.fillOnShowing(this, this::items);
     setOnShown(
         event -> {
           if (changes.labels().numbers()) {
@@ -41,18 +40,18 @@ public final class LabelMenu extends MenuButton {
         });
   }
 
-  private void fill() {
+  private List<MenuItem> items() {
     LabelSet labels = changes.labels();
     List<String> names = labels.names(changes.draft().get());
     Consumer<String> pick =
         changes.selection().guardAnswer(name -> give.accept(labels.picked(current.get(), name)));
-    getItems().clear();
+    List<MenuItem> items = new ArrayList<>();
     for (String name : names) {
       CheckMenuItem item = new CheckMenuItem(name);
       item.setMnemonicParsing(false);
       item.setSelected(labels.tags() && labels.parts(current.get()).contains(name));
       item.setOnAction(event -> pick.accept(name));
-      getItems().add(item);
+      items.add(item);
     }
     Translations texts = changes.context().texts();
     String title = prompt();
@@ -60,7 +59,8 @@ public final class LabelMenu extends MenuButton {
         Buttons.menuItem(
             title + "…",
             () -> NameDialog.ask(this, texts, title, "", text -> true).ifPresent(pick));
-    getItems().add(typed);
+    items.add(typed);
+    return items;
   }
 
   private void typeNumber() {

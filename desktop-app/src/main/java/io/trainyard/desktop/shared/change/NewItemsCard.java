@@ -181,7 +181,7 @@ public final class NewItemsCard extends VBox {
     progress.setVisible(proposing);
     retry.setVisible(!proposing && !viewModel.proposals().unanswered().isEmpty());
     labelRest.setVisible(open > 0);
-    saveLabels.setVisible(!LabelTable.rows(draft).isEmpty());
+    saveLabels.setVisible(!draft.newLabels().isEmpty());
     clear.setVisible(any || !draft.unlabelled().isEmpty());
     list.setVisible(any);
     limit.setText(changes.limit().get().orElse(""));
@@ -194,7 +194,7 @@ public final class NewItemsCard extends VBox {
   }
 
   private void saveLabels() {
-    String csv = LabelTable.of(changes.draft().get());
+    String csv = changes.draft().get().labelsCsv();
     FileChooser chooser = FileChoosers.file(texts.get("change.saveLabels"));
     chooser.setInitialFileName("labels.csv");
     File destination = FileChoosers.save(chooser, getScene().getWindow());

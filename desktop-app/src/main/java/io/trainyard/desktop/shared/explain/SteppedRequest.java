@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Asks the master for the steps of an answer, with one request at a time. A newer question takes
  * over after the running step. Use it on the JavaFX thread.
  */
-final class SteppedRequest<T> {
+public final class SteppedRequest<T> {
   private final TaskRunner tasks;
   private final ToIntFunction<T> stepsOf;
   private final ReadOnlyObjectWrapper<Optional<T>> answer =
@@ -25,7 +25,7 @@ final class SteppedRequest<T> {
   private boolean pending;
   private boolean outdated;
 
-  sealed interface State {
+  public sealed interface State {
     record Working(double fraction) implements State {}
 
     record Done() implements State {}
@@ -35,22 +35,22 @@ final class SteppedRequest<T> {
     record Failed(Exception failure) implements State {}
   }
 
-  SteppedRequest(TaskRunner tasks, ToIntFunction<T> stepsOf) {
+  public SteppedRequest(TaskRunner tasks, ToIntFunction<T> stepsOf) {
     this.tasks = tasks;
     this.stepsOf = stepsOf;
   }
 
   /** It belongs to the previous question until the first step has arrived. */
-  ReadOnlyObjectProperty<Optional<T>> answer() {
+  public ReadOnlyObjectProperty<Optional<T>> answer() {
     return answer.getReadOnlyProperty();
   }
 
-  ReadOnlyObjectProperty<State> state() {
+  public ReadOnlyObjectProperty<State> state() {
     return state.getReadOnlyProperty();
   }
 
   /** The function blocks, and receives the step, from 1. */
-  void ask(IntFunction<T> newest) {
+  public void ask(IntFunction<T> newest) {
     question = newest;
     questions++;
     state.set(new State.Working(0));
@@ -78,7 +78,7 @@ final class SteppedRequest<T> {
     state.set(new State.Cancelled());
   }
 
-  void clear() {
+  public void clear() {
     question = null;
     cancel();
     state.set(new State.Done());

@@ -69,7 +69,7 @@ public final class ImprovementLine extends VBox {
   /** Blocks, and returns what creates the line. */
   private Supplier<Optional<Node>> load(String runId, Optional<String> since) {
     ModelApi api = new ModelApi(context.connection());
-    RunChanges.Effect effect = besideVerdict ? api.effect(runId).orElse(null) : null;
+    RunChanges.Effect effect = besideVerdict ? api.effect(runId) : null;
     if (effect != null) {
       return () ->
           Optional.ofNullable(effect.improvement())

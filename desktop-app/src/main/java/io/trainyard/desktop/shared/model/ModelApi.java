@@ -19,12 +19,12 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
-import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.kind.forecast.ForecastItems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The model calls of the cluster, which block. Tests override them. */
 public class ModelApi {
@@ -99,31 +99,19 @@ public class ModelApi {
   ModelDetails details(String runId) {
     ModelInputs inputs = models().inputs(runId);
     RunResult result = connection.client().runs().find(runId).result();
-    return new ModelDetails(
-        inputs, result == null ? List.of() : classes(runId, result, inputs.labels()));
+    return new ModelDetails(inputs, result == null ? List.of() : classes(runId));
   }
 
   /** Returns the accuracy of each class on the items of the verdict. */
-  private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
-    return ClusterApi.ifFound(
-            () ->
-                models().assessment(runId, 0, 0).current().classes().stream()
-                    .map(
-                        figures ->
-                            new ClassAccuracy(
-                                figures.name(),
-                                figures.items(),
-                                figures.correct(),
-                                figures.predicted()))
-                    .toList())
-        // The master is too old to assess a model.
-        .orElseGet(() -> ClassAccuracy.of(result, names));
+  private List<ClassAccuracy> classes(String runId) {
+    return models().assessment(runId, 0, 0).current().classes().stream()
+        .map(one -> new ClassAccuracy(one.name(), one.items(), one.correct(), one.predicted()))
+        .toList();
   }
 
-  /** What a run has changed since the run that it comes from; empty if the master is too old. */
-  Optional<RunChanges.Effect> effect(String runId) {
-    return ClusterApi.ifFound(() -> connection.client().runs().changes(runId))
-        .map(RunChanges::effect);
+  /** What a run has changed since the run that it comes from; null if there is no such run. */
+  RunChanges.@Nullable Effect effect(String runId) {
+    return connection.client().runs().changes(runId).effect();
   }
 
   Improvement improvement(String runId, Optional<String> since) {

@@ -30,7 +30,6 @@ import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
@@ -103,8 +102,7 @@ final class PredictTokensView extends VBox {
     PredictTokenApi api = new PredictTokenApi(context.connection());
     pane.setContent(
         new PredictTokensView(context, api, models, token -> confirm(texts, pane, token)));
-    pane.getButtonTypes()
-        .add(new ButtonType(texts.get("models.token.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    Buttons.addClose(dialog, texts.get("models.token.close"));
     dialog.show();
     KeyboardFocus.moveInto(pane.getContent());
   }

@@ -3,6 +3,7 @@ package io.trainyard.desktop.shared.model;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
+import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.Buttons;
@@ -11,6 +12,7 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.label.LabelPresenter;
 import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.change.SimilarPicturesRow;
+import io.trainyard.desktop.shared.explain.SteppedRequest;
 import io.trainyard.desktop.shared.model.PredictionViewModel.DetailsFailure;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.FailureMessage;
@@ -86,7 +88,8 @@ final class PredictionCard extends VBox {
     getChildren().addAll(head, description, verdict, scroll, source);
     patience.setOnFinished(event -> showPending());
     similar.managedProperty().bind(Bindings.isNotEmpty(similar.getChildren()));
-    prediction.similar().addListener((property, before, now) -> showSimilar());
+    prediction.similar().state().addListener((property, before, now) -> showSimilar());
+    prediction.similar().answer().addListener((property, before, now) -> showSimilar());
     prediction.row().addListener((row, before, now) -> showModel());
     prediction.state().addListener((property, before, now) -> showState());
     prediction.pending().addListener((property, before, now) -> showState());
@@ -105,13 +108,13 @@ final class PredictionCard extends VBox {
   }
 
   private void showSimilar() {
-    SimilarPicturesViewModel.Found found = prediction.similar().get();
+    List<AssessedItem.Place> found = prediction.similar().answer().get().orElse(List.of());
     similar.getChildren().clear();
-    if (found.failure() != null) {
-      String why = texts.get("models.similarFailed", happened(found.failure()));
+    if (prediction.similar().state().get() instanceof SteppedRequest.State.Failed failed) {
+      String why = texts.get("models.similarFailed", happened(failed.failure()));
       similar.getChildren().add(LabelFactory.wrapped(why, "caption"));
-    } else if (found.pictures().stream().anyMatch(place -> place.item() != null)) {
-      similar.getChildren().add(new SimilarPicturesRow(texts, found.pictures()));
+    } else if (found.stream().anyMatch(place -> place.item() != null)) {
+      similar.getChildren().add(new SimilarPicturesRow(texts, found));
     }
   }
 

@@ -1,8 +1,11 @@
 package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.model.Prediction;
+import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.desktop.shared.explain.SteppedRequest;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javafx.beans.Observable;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PredictionViewModel {
   private final ModelApi api;
   private final TaskRunner tasks;
-  private final SimilarPicturesViewModel similar;
+  private final SteppedRequest<List<AssessedItem.Place>> similar;
   private final ReadOnlyObjectWrapper<ModelRow> row = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyObjectWrapper<PredictionState> state =
       new ReadOnlyObjectWrapper<>(new PredictionState.NoQuestion());
@@ -40,7 +43,7 @@ final class PredictionViewModel {
     this.row.set(row);
     this.api = api;
     this.tasks = tasks;
-    this.similar = new SimilarPicturesViewModel(row.runId(), api, tasks);
+    this.similar = new SteppedRequest<>(tasks, any -> 1);
   }
 
   ReadOnlyObjectProperty<ModelRow> row() {
@@ -51,9 +54,12 @@ final class PredictionViewModel {
     return state.getReadOnlyProperty();
   }
 
-  /** The training pictures that are most like the picture of the latest prediction. */
-  ReadOnlyObjectProperty<SimilarPicturesViewModel.Found> similar() {
-    return similar.found();
+  /**
+   * The training pictures that are most like the picture of the latest prediction. The master
+   * encodes the picture again, so only the newest one is sent.
+   */
+  SteppedRequest<List<AssessedItem.Place>> similar() {
+    return similar;
   }
 
   Optional<ModelQuestion> question() {
@@ -181,7 +187,8 @@ final class PredictionViewModel {
     } else if (result instanceof PredictionState.Predicted
         && findsSimilar()
         && asked instanceof ModelQuestion.FileItem picture) {
-      similar.find(picture);
+      String run = runId();
+      similar.ask(step -> api.similar(run, picture.file().get()));
     }
   }
 }

@@ -97,7 +97,7 @@ class DraftTest {
     assertThat(sent.staying(sent)).isEqualTo(Draft.EMPTY);
     assertThat(left.changesAnything()).isFalse();
     assertThat(left.unlabelled()).containsExactly(TABLE.toString());
-    assertThat(LabelTable.of(left).lines())
+    assertThat(left.labelsCsv().lines())
         .containsExactly("\uFEFFfile,item,label", TABLE + ",3,'=metal");
   }
 

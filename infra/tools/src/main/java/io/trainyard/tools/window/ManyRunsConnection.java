@@ -1,6 +1,5 @@
 package io.trainyard.tools.window;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -38,10 +37,7 @@ final class ManyRunsConnection implements ClusterConnection {
     for (int i = count; i > 0; i--) {
       runs.add(run(i, 0));
     }
-    snapshot =
-        new ReadOnlyObjectWrapper<>(
-            new ClusterSnapshot(
-                null, null, runs, List.of(), DatasetNames.NONE, BEGAN, ClusterSnapshot.HOST));
+    snapshot = new ReadOnlyObjectWrapper<>(ClusterSnapshot.EMPTY.withRuns(runs));
   }
 
   /** Publishes changes of the newest runs, as happens every second. */
@@ -50,15 +46,7 @@ final class ManyRunsConnection implements ClusterConnection {
     for (int i = 0; i < 10; i++) {
       runs.set(i, run(runs.size() - i, second));
     }
-    snapshot.set(
-        new ClusterSnapshot(
-            null,
-            null,
-            runs,
-            List.of(),
-            DatasetNames.NONE,
-            BEGAN.plusSeconds(second),
-            ClusterSnapshot.HOST));
+    snapshot.set(snapshot.get().withRuns(runs));
   }
 
   private static RunView run(int number, int second) {

@@ -11,10 +11,11 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.Test;
 
-class KafkaReaderFactoryTest {
+class KafkaRunDataReaderTest {
   private static final Location LOCATION =
       new Location(
           List.of("127.0.0.1:9092", "127.0.0.1:9093"),
@@ -26,19 +27,18 @@ class KafkaReaderFactoryTest {
   @Test
   void checksEachBroker() {
     List<URI> checked = new ArrayList<>();
-    new KafkaReaderFactory(checked::add).open(LOCATION).close();
+    KafkaRunDataReader.open(LOCATION, checked::add).close();
     assertThat(checked).extracting(URI::getPort).containsExactly(9092, 9093);
   }
 
   /** The feed then uses the master's stream, as if no broker answered. */
   @Test
   void aBrokerOfAnotherUserCountsAsUnreachable() {
-    KafkaReaderFactory factory =
-        new KafkaReaderFactory(
-            broker -> {
-              throw new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "taken");
-            });
-    assertThatThrownBy(() -> factory.open(LOCATION))
+    Consumer<URI> refusal =
+        broker -> {
+          throw new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "taken");
+        };
+    assertThatThrownBy(() -> KafkaRunDataReader.open(LOCATION, refusal))
         .isInstanceOf(KafkaException.class)
         .hasMessage("taken");
   }

@@ -6,15 +6,15 @@ import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ReachableBrokersTest {
+class BrokerConnectionTest {
   private static final List<String> BROKERS =
       List.of("localhost:9092", "127.0.0.1:9093", "[::1]:9094", "kafka.example:9092");
 
   @Test
   void loopbackBrokersAreUsedOnlyWithALocalMaster() {
-    assertThat(ReachableBrokers.fromHere(BROKERS, URI.create("http://127.0.0.1:5000")))
+    assertThat(BrokerConnection.reachable(BROKERS, URI.create("http://127.0.0.1:5000")))
         .isEqualTo(BROKERS);
-    assertThat(ReachableBrokers.fromHere(BROKERS, URI.create("https://master.example")))
+    assertThat(BrokerConnection.reachable(BROKERS, URI.create("https://master.example")))
         .containsExactly("kafka.example:9092");
   }
 }
