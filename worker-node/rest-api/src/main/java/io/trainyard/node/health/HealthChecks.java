@@ -52,7 +52,7 @@ public final class HealthChecks {
   public static HealthCheck workers(
       IntSupplier liveWorkers, IntSupplier taskPartitions, BooleanSupplier startsInTime) {
     String name = "workers";
-    String impact = impact(ReasonCode.WORKERS_DOWN);
+    String impact = CodedReason.of(ReasonCode.WORKERS_DOWN).sentence();
     return new HealthCheck(
         name,
         false,
@@ -72,11 +72,6 @@ public final class HealthChecks {
           }
           return Health.Dependency.of(name, Health.State.UP, null, null);
         });
-  }
-
-  /** Returns the effect of an outage, to which the check adds what it has observed. */
-  private static String impact(ReasonCode outage) {
-    return CodedReason.of(outage).sentence();
   }
 
   private static Health.Dependency degraded(String name, String why, List<CodedReason> reasons) {

@@ -67,7 +67,7 @@ public record HttpErrorHandler(ServedRoutes servedRoutes) {
       ConnectionAbort.abort(context.request().connection());
       return;
     }
-    Http1RequestBody.discardBody(context.request(), context.vertx());
+    RequestBodyReader.discardBody(context.request(), context.vertx());
     if (problem.code() == ErrorCode.TOO_MANY_STREAMS || problem.code() == ErrorCode.BUSY) {
       context.response().putHeader("Retry-After", "1");
     }

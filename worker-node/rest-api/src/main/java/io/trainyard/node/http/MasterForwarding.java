@@ -127,7 +127,7 @@ final class MasterForwarding implements AutoCloseable {
     if (request.getHeader("Content-Length") == null) {
       masterRequest.setChunked(true);
     }
-    Http1RequestBody.sendContinue(request);
+    RequestBodyReader.sendContinue(request);
     return masterRequest.send(request);
   }
 

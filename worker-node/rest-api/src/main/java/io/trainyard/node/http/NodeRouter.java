@@ -15,23 +15,14 @@ import io.trainyard.node.http.route.ClusterRoutes;
 import io.trainyard.node.http.route.DatasetRoutes;
 import io.trainyard.node.http.route.DocsRoutes;
 import io.trainyard.node.http.route.EncoderRoutes;
-import io.trainyard.node.http.route.ExplanationRoutes;
-import io.trainyard.node.http.route.ExportRoute;
 import io.trainyard.node.http.route.HealthRoutes;
-import io.trainyard.node.http.route.ItemRoutes;
-import io.trainyard.node.http.route.MetricsRoutes;
 import io.trainyard.node.http.route.ModelRoutes;
-import io.trainyard.node.http.route.MonitoringRoutes;
 import io.trainyard.node.http.route.PeopleRoutes;
-import io.trainyard.node.http.route.ReportRoute;
-import io.trainyard.node.http.route.RunControlRoutes;
 import io.trainyard.node.http.route.RunMetricsRoute;
 import io.trainyard.node.http.route.RunRoutes;
 import io.trainyard.node.http.route.ScriptRoutes;
 import io.trainyard.node.http.route.SearchRoutes;
 import io.trainyard.node.http.route.SingleItemPredictRoutes;
-import io.trainyard.node.http.route.StagedUploadRoutes;
-import io.trainyard.node.http.route.TokenRoutes;
 import io.trainyard.node.http.security.AccessFilter;
 import io.trainyard.node.http.security.ServerAccessToken;
 import io.trainyard.node.http.security.TeamGuard;
@@ -102,8 +93,8 @@ record NodeRouter(
                     : null));
 
     RouteHandlers handlers = new RouteHandlers(limits);
-    new HealthRoutes(services.health(), services.kafka()).addTo(handlers, executors.healthChecks());
-    new MetricsRoutes(registry, executors.healthChecks()).addTo(handlers);
+    new HealthRoutes(services.health(), services.kafka(), registry, executors.healthChecks())
+        .addTo(handlers);
     new DocsRoutes(() -> OpenApiDocument.yaml(servedRoutes, version)).addTo(handlers, router);
     new SseRoutes(
             streams(services),
@@ -155,35 +146,29 @@ record NodeRouter(
                 .toList();
     new RunRoutes(master.runs()).addTo(handlers, executors.shortCalls());
     new RunMetricsRoute(master.runs(), executors.histories(), limits, version).addTo(handlers);
-    new RunControlRoutes(master.runs()).addTo(handlers, executors.shortCalls());
     new SearchRoutes(master.searches()).addTo(handlers, executors.shortCalls());
-    new TokenRoutes(master.tokens()).addTo(handlers, executors.shortCalls());
-    new DatasetRoutes(master.datasets()).addTo(handlers, executors);
-    new ItemRoutes(master.datasets(), master.assessments()).addTo(handlers, executors);
-    new StagedUploadRoutes(master.uploads()).addTo(handlers, executors);
-    new ModelRoutes(master.models(), executors, limits, version).addTo(handlers);
-    new ExportRoute(master.transfers(), executors.transfers(), limits).addTo(handlers);
+    new DatasetRoutes(master.datasets(), master.assessments()).addTo(handlers, executors);
+    new ModelRoutes(master.models(), master.transfers(), executors, limits, version)
+        .addTo(handlers);
     new SingleItemPredictRoutes(master.predictor()).addTo(handlers, executors);
-    new ReportRoute(
-            new Reports(
-                master.runs(), master.datasets(), master.models(), master.assessments(), version))
-        .addTo(handlers, executors.predictions());
-    new AssessmentRoutes(master.assessments(), master.predictor()).addTo(handlers, executors);
-    new ExplanationRoutes(master.predictor()).addTo(handlers, executors);
-    new PeopleRoutes(master.permissions().storage()).addTo(handlers, executors);
+    Reports reports =
+        new Reports(
+            master.runs(), master.datasets(), master.models(), master.assessments(), version);
+    new AssessmentRoutes(master.assessments(), master.predictor(), reports)
+        .addTo(handlers, executors);
+    new PeopleRoutes(master.permissions().storage(), master.tokens())
+        .addTo(handlers, executors.shortCalls());
     Map<String, String> kafkaClient = new HashMap<>();
     config.kafka().configFile().ifPresent(file -> kafkaClient.putAll(file.values()));
     kafkaClient.put("bootstrap.servers", String.join(",", kafka));
     new ClusterRoutes(master, kafka, new KafkaClientSettings(kafkaClient))
-        .addTo(handlers, executors);
-    new MonitoringRoutes(master.monitoring(), master.storage(), master.runs())
         .addTo(handlers, executors);
     UploadTempFolder uploads = UploadTempFolder.forUploads(config.dataDir());
     deleteLeftovers(uploads, config);
     RequestFolders folders =
         new RequestFolders(uploads, executors.transfers(), limits, config.http().uploadMaxBytes());
     new FileUploadRoutes(master.datasets(), master.uploads(), master.transfers(), folders)
-        .addTo(handlers);
+        .addTo(handlers, executors.shortCalls());
     new ScriptRoutes(master.scripts(), master.runs(), folders).addTo(handlers, executors);
     new EncoderRoutes(master.encoders(), folders).addTo(handlers, executors.shortCalls());
     UploadTempFolder answers = UploadTempFolder.forAnswers(config.dataDir());

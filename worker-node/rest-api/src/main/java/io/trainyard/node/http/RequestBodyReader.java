@@ -4,6 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -17,16 +18,18 @@ import java.util.stream.Collectors;
  */
 public record RequestBodyReader(HttpLimits limits) {
   private static final String JSON = "application/json";
+  private static final String CONTINUE = "100-continue";
+  private static final long LINGER_MILLIS = 3_000;
 
   /**
    * The files that a route accepts in addition to JSON.
    *
    * @param mediaTypes in lower case
    */
-  record AcceptedFiles(Set<String> mediaTypes, int maxBytes) {
+  public record AcceptedFiles(Set<String> mediaTypes, int maxBytes) {
     static final AcceptedFiles NONE = new AcceptedFiles(Set.of(), 0);
 
-    AcceptedFiles {
+    public AcceptedFiles {
       mediaTypes = Set.copyOf(mediaTypes);
     }
   }
@@ -43,10 +46,10 @@ public record RequestBodyReader(HttpLimits limits) {
       return Future.failedFuture(unsupportedMediaType(acceptedFiles));
     }
     int maxBytes = json ? limits.maxJsonBytes() : acceptedFiles.maxBytes();
-    if (Http1RequestBody.contentLength(request) > maxBytes) {
+    if (contentLength(request) > maxBytes) {
       return Future.failedFuture(tooLarge(json, maxBytes));
     }
-    Http1RequestBody.sendContinue(request);
+    sendContinue(request);
     return collect(context, request, maxBytes, json);
   }
 
@@ -87,8 +90,7 @@ public record RequestBodyReader(HttpLimits limits) {
 
   /** Returns whether a body follows. An empty one does not count, whatever its media type. */
   static boolean hasBody(HttpServerRequest request) {
-    return Http1RequestBody.contentLength(request) > 0
-        || request.getHeader("Transfer-Encoding") != null;
+    return contentLength(request) > 0 || request.getHeader("Transfer-Encoding") != null;
   }
 
   private static boolean isUtf8(String contentType) {
@@ -117,5 +119,43 @@ public record RequestBodyReader(HttpLimits limits) {
     return new TrainyardException(
         ErrorCode.INVALID_REQUEST,
         "The body did not arrive within " + limits.bodyTimeout().toSeconds() + " s.");
+  }
+
+  /** Returns the declared length of the body: -1 without one, {@code Long.MAX_VALUE} if invalid. */
+  public static long contentLength(HttpServerRequest request) {
+    String declared = request.getHeader("Content-Length");
+    if (declared == null) {
+      return -1;
+    }
+    return declared.matches("\\d{1,18}") ? Long.parseLong(declared) : Long.MAX_VALUE;
+  }
+
+  /** Answers a client that waits for permission before it sends its body. */
+  public static void sendContinue(HttpServerRequest request) {
+    if (expectsContinue(request)) {
+      request.response().writeContinue();
+    }
+  }
+
+  /**
+   * Reads and drops the rest of the body for up to 3 s while an error is sent. Closing at once
+   * could lose the error, because the client is still sending.
+   */
+  static void discardBody(HttpServerRequest request, Vertx vertx) {
+    if (request.isEnded()) {
+      return;
+    }
+    if (expectsContinue(request)) {
+      request.response().putHeader("Connection", "close");
+    }
+    long timer = vertx.setTimer(LINGER_MILLIS, id -> ConnectionAbort.abort(request.connection()));
+    request.exceptionHandler(gone -> vertx.cancelTimer(timer));
+    request.endHandler(end -> vertx.cancelTimer(timer));
+    request.handler(part -> {});
+    request.resume();
+  }
+
+  private static boolean expectsContinue(HttpServerRequest request) {
+    return CONTINUE.equalsIgnoreCase(request.getHeader("Expect"));
   }
 }

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The handlers of this node's routes. One thread registers them at startup. */
@@ -46,6 +46,18 @@ public final class RouteHandlers {
         });
   }
 
+  /** Handles a route whose response is 204 No Content. */
+  public RouteHandlers withoutContent(
+      Route route, RequestExecutor executor, Consumer<RouteRequest> action) {
+    return onExecutor(
+        route,
+        executor,
+        request -> {
+          action.accept(request);
+          return RouteResponse.noContent();
+        });
+  }
+
   public RouteHandlers onEventLoop(Route route, Handler<RoutingContext> handler) {
     if (handlers.put(route, handler) != null) {
       throw new IllegalStateException("two handlers for " + route);
@@ -60,31 +72,21 @@ public final class RouteHandlers {
   /** Handles a route on the executor, with a time limit that includes the wait for a thread. */
   public RouteHandlers onExecutor(
       Route route, RequestExecutor executor, Duration timeout, BlockingHandler handler) {
-    return onExecutorWithFile(route, request -> executor, Set.of(), 0, timeout, handler);
+    return onExecutorWithFile(route, request -> executor, AcceptedFiles.NONE, timeout, handler);
   }
 
-  /**
-   * Handles a route whose body may be a file instead of JSON.
-   *
-   * @param mediaTypes accepted media types of files, in lower case
-   */
+  /** Handles a route whose body may be a file instead of JSON. */
   public RouteHandlers onExecutorWithFile(
       Route route,
       Function<RouteRequest, RequestExecutor> executor,
-      Set<String> mediaTypes,
-      int maxBytes,
+      AcceptedFiles files,
       Duration timeout,
       BlockingHandler handler) {
-    AcceptedFiles files = new AcceptedFiles(mediaTypes, maxBytes);
+    ResponseExecutor limited =
+        (request, context, work) -> executor.apply(request).execute(context, timeout, work);
     return onEventLoop(
         route,
-        routing ->
-            handle(
-                route,
-                routing,
-                bodyReader.read(routing, files),
-                (request, context, work) -> executor.apply(request).execute(context, timeout, work),
-                handler));
+        routing -> handle(route, routing, bodyReader.read(routing, files), limited, handler));
   }
 
   @FunctionalInterface

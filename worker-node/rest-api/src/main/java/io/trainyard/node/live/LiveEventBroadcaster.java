@@ -45,7 +45,7 @@ final class LiveEventBroadcaster {
       LiveEvent forgotten = recent.removeFirst();
       recentFrom[forgotten.source()] = forgotten.next();
     }
-    subscribers.removeIf(stream -> stream.shows(event) && !stream.offer(event));
+    subscribers.removeIf(stream -> stream.scope().shows(event) && !stream.offer(event));
   }
 
   /** Notes that the state changes before this position were not published. */

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.trainyard.contract.codec.RecordCodec.Decoded;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.topic.Topics;
 import io.trainyard.store.log.LogRecord;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -17,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 record LiveEventDecoder(JournalRunStates states, Counter skipped) {
 
   Optional<LiveEvent> decode(int source, LogRecord record) {
-    return StreamSources.isMetrics(source) ? metric(source, record) : log(source, record);
+    return record.partition().topic() == Topics.METRICS
+        ? metric(source, record)
+        : log(source, record);
   }
 
   private Optional<LiveEvent> metric(int source, LogRecord record) {

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.store.log.Partition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -24,16 +25,16 @@ final class LiveEventJson {
 
   record Gap(String reason, String topic, int partition, long from, long to) {}
 
-  record Slow(String reason) {}
-
-  record Reset(String reason) {}
-
   record Result(String runId, @JsonUnwrapped RunResult result) {}
 
   static String of(Object value) {
     return TERMINAL_CONTROL
         .matcher(Json.text(value))
         .replaceAll(control -> "\\\\u%04x".formatted((int) control.group().charAt(0)));
+  }
+
+  static String reason(String why) {
+    return of(Map.of("reason", why));
   }
 
   static String gap(Partition partition, long from, long to) {

@@ -68,10 +68,6 @@ final class LiveSubscription implements Subscription {
     return scope;
   }
 
-  boolean shows(LiveEvent event) {
-    return scope.shows(event);
-  }
-
   /** Returns a copy of the position after the last queued event. */
   synchronized StreamCursor cursor() {
     return cursor.copy();
@@ -139,7 +135,7 @@ final class LiveSubscription implements Subscription {
   }
 
   void reset(StreamCursor start, String why) {
-    skipTo(start, LiveEventJson.RESET, LiveEventJson.of(new LiveEventJson.Reset(why)));
+    skipTo(start, LiveEventJson.RESET, LiveEventJson.reason(why));
   }
 
   /** Ends the stream after the queued events. */
@@ -270,8 +266,7 @@ final class LiveSubscription implements Subscription {
     liveStream.countStalled();
     liveStream.countDeclared(LiveEventJson.GAP);
     subscriber.onEvent(
-        new ServerSentEvent(
-            lastDeliveredId, LiveEventJson.GAP, LiveEventJson.of(new LiveEventJson.Slow(why))));
+        new ServerSentEvent(lastDeliveredId, LiveEventJson.GAP, LiveEventJson.reason(why)));
     subscriber.onInterrupted(why);
   }
 

@@ -22,8 +22,8 @@ record StreamScope(@Nullable String runId, List<Integer> sources) {
         runId,
         List.of(
             StreamSources.JOURNAL,
-            StreamSources.metrics(Partition.ofKey(Topics.METRICS, runId).number()),
-            StreamSources.logs(Partition.ofKey(Topics.LOGS, runId).number())));
+            StreamSources.sourceOf(Partition.ofKey(Topics.METRICS, runId)),
+            StreamSources.sourceOf(Partition.ofKey(Topics.LOGS, runId))));
   }
 
   List<Integer> telemetrySources() {

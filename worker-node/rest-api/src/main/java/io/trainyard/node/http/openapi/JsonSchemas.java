@@ -9,6 +9,13 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.HyperparameterType;
+import io.trainyard.contract.run.HyperparameterType.Choice;
+import io.trainyard.contract.run.HyperparameterType.DecimalNumber;
+import io.trainyard.contract.run.HyperparameterType.WholeNumber;
+import io.trainyard.contract.run.HyperparameterType.WholeNumbers;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Method;
@@ -16,6 +23,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -72,7 +80,7 @@ final class JsonSchemas {
     boolean nullsLeftOut = type.isAnnotationPresent(JsonInclude.class);
     for (RecordComponent component : type.getRecordComponents()) {
       if (component.getAccessor().isAnnotationPresent(JsonAnyGetter.class)) {
-        HyperparameterSchemas.additional().forEach(properties::set);
+        addHyperparameters(properties);
         continue;
       }
       if (component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
@@ -181,5 +189,48 @@ final class JsonSchemas {
   private static String nameOf(Class<?> type) {
     Class<?> outer = type.getEnclosingClass();
     return outer == null ? type.getSimpleName() : outer.getSimpleName() + type.getSimpleName();
+  }
+
+  private static void addHyperparameters(ObjectNode properties) {
+    for (HyperparameterDefinition<?> hyperparameter : HyperparameterCatalog.additional()) {
+      ObjectNode schema = withLimits(hyperparameter.type());
+      properties.set(
+          hyperparameter.key(), schema.put("description", hyperparameter.help(Locale.ENGLISH)));
+    }
+  }
+
+  private static ObjectNode withLimits(HyperparameterType<?> type) {
+    ObjectNode schema = NODES.objectNode();
+    if (type instanceof WholeNumber number) {
+      return schema
+          .put("type", "integer")
+          .put("minimum", number.min())
+          .put("maximum", number.max());
+    }
+    if (type instanceof DecimalNumber number) {
+      return schema
+          .put("type", "number")
+          .put(number.minAllowed() ? "minimum" : "exclusiveMinimum", number.min())
+          .put("maximum", number.max());
+    }
+    if (type instanceof Choice choice) {
+      ArrayNode options = schema.put("type", "string").putArray("enum");
+      choice.options().forEach(options::add);
+      return schema;
+    }
+    if (type instanceof HyperparameterType.Time) {
+      schema.putArray("type").add("string").add("number");
+      return schema;
+    }
+    if (type instanceof WholeNumbers numbers) {
+      schema.put("type", "array").put("minItems", 1).put("maxItems", numbers.mostNumbers());
+      schema
+          .putObject("items")
+          .put("type", "integer")
+          .put("minimum", numbers.min())
+          .put("maximum", numbers.max());
+      return schema;
+    }
+    return schema.put("type", type instanceof HyperparameterType.Layers ? "string" : "boolean");
   }
 }

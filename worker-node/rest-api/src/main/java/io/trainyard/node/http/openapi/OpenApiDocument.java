@@ -11,15 +11,21 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.api.RouteBodies;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
 import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.ServedRoutes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Creates the OpenAPI 3.1 document of a role from the routes, their documentation, the contract's
@@ -97,8 +103,9 @@ public final class OpenApiDocument {
     ObjectNode responses = operation.putObject("responses");
     responses.set(Integer.toString(doc.response().status()), success(route, doc));
     responses.setAll(doc.response().others());
-    ErrorResponseDocs.of(route, doc, servedRoutes, schemas)
-        .forEach((status, error) -> responses.set(Integer.toString(status), error));
+    errorCodes(route, doc).stream()
+        .collect(Collectors.groupingBy(ErrorCode::status, TreeMap::new, Collectors.toList()))
+        .forEach((status, codes) -> responses.set(status.toString(), error(route, status, codes)));
     return operation;
   }
 
@@ -188,5 +195,47 @@ public final class OpenApiDocument {
     } catch (IOException e) {
       throw new UncheckedIOException("an example is no JSON", e);
     }
+  }
+
+  private Set<ErrorCode> errorCodes(Route route, RouteDoc doc) {
+    Set<ErrorCode> codes =
+        EnumSet.of(
+            ErrorCode.INVALID_REQUEST, ErrorCode.FORBIDDEN_ORIGIN, ErrorCode.MISDIRECTED_HOST);
+    codes.addAll(doc.errors());
+    if (RouteBodies.request(route).isPresent() || doc.request().takesForm()) {
+      codes.add(ErrorCode.BODY_TOO_LARGE);
+      codes.add(ErrorCode.UNSUPPORTED_MEDIA_TYPE);
+    }
+    if (route.access() == Route.Access.TOKEN) {
+      codes.add(ErrorCode.UNAUTHORIZED);
+    }
+    if (route.caller().compareTo(Route.Caller.VIEWER) > 0) {
+      codes.add(ErrorCode.FORBIDDEN);
+    }
+    if (route != Route.DOCS && route != Route.OPENAPI) {
+      codes.add(ErrorCode.BUSY);
+      codes.add(ErrorCode.INTERNAL);
+    }
+    if (servedRoutes.forwards(route)) {
+      codes.add(ErrorCode.MASTER_UNAVAILABLE);
+    }
+    return codes;
+  }
+
+  private ObjectNode error(Route route, int status, List<ErrorCode> codes) {
+    String described =
+        codes.stream()
+            .map(code -> "`" + code.name() + "`: " + code.title() + ".")
+            .collect(Collectors.joining(" "));
+    ObjectNode response = NODES.objectNode();
+    boolean probe = status == 503 && (route == Route.HEALTH || route == Route.KAFKA_STATUS);
+    response.put("description", (probe ? "Status DOWN. " : "") + described);
+    ObjectNode content = response.putObject("content");
+    if (probe) {
+      RouteBodies.answer(route)
+          .ifPresent(type -> content.putObject(JSON).set("schema", schemas.ref(type)));
+    }
+    content.putObject(Problem.MEDIA_TYPE).set("schema", schemas.ref(Problem.class));
+    return response;
   }
 }

@@ -1,7 +1,6 @@
 package io.trainyard.node.http.predict;
 
 import io.trainyard.contract.api.Route;
-import io.trainyard.node.http.Http1RequestBody;
 import io.trainyard.node.http.RequestBodyReader;
 import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.RequestExecutors;
@@ -48,7 +47,7 @@ public record PredictionsRoute(
   }
 
   private static boolean isSmallJson(HttpServerRequest request) {
-    long bytes = Http1RequestBody.contentLength(request);
+    long bytes = RequestBodyReader.contentLength(request);
     return bytes > 0
         && bytes <= RequestExecutors.MAX_ROWS_BYTES
         && request.getHeader("Expect") == null

@@ -3,6 +3,8 @@ package io.trainyard.node.http.route;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.WarmAnswer;
@@ -11,39 +13,48 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.data.item.Split;
+import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
-import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Routes for stored datasets. Uploads have their own routes. */
-public record DatasetRoutes(Datasets datasets) {
+public record DatasetRoutes(Datasets datasets, Assessments assessments) {
   private static final int MAX_FULL_SIZE_ITEMS = 24;
+  private static final int DEFAULT_ITEMS = 20;
+
+  /** A new filter reads the whole dataset. */
+  private static final Duration ITEMS_TIMEOUT = Duration.ofMinutes(2);
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
+    RequestExecutor calls = executors.shortCalls();
     handlers
         .onExecutor(Route.STORE_MNIST, executors.transfers(), this::storeMnist)
         .onExecutor(Route.DATASET_STORE_MNIST, executors.transfers(), this::storeMnist)
         .onExecutor(Route.WARM_CACHE, executors.transfers(), this::warmNamed)
         .onExecutor(
             Route.DATASET_WARM, executors.transfers(), request -> datasets.warm(ref(request)))
-        .onExecutor(Route.DATASETS, executors.shortCalls(), this::list)
-        .onExecutor(Route.DATASET, executors.shortCalls(), request -> datasets.find(ref(request)))
+        .onExecutor(Route.DATASETS, calls, this::list)
+        .onExecutor(Route.DATASET, calls, request -> datasets.find(ref(request)))
         .onExecutor(
             Route.DATASET_CHUNKS,
             executors.healthChecks(),
             request -> datasets.chunks(ref(request)))
-        .onExecutor(Route.DATASET_SAMPLES, executors.shortCalls(), this::samples)
+        .onExecutor(Route.DATASET_SAMPLES, calls, this::samples)
+        .onExecutor(Route.DATASET_ITEMS, executors.histories(), ITEMS_TIMEOUT, this::items)
         .onExecutor(
             Route.DATASET_VERSIONS,
-            executors.shortCalls(),
+            calls,
             request ->
                 new DatasetList(datasets.versionsWithAllowedChanges(ref(request)), List.of(), null))
-        .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
+        .withoutContent(Route.DATASET_REMOVE, calls, request -> datasets.remove(ref(request)));
   }
 
   private DatasetList list(RouteRequest request) {
@@ -94,8 +105,30 @@ public record DatasetRoutes(Datasets datasets) {
     return datasets.warm(request.queryParameter("dataset").orElse(TaskRequest.DEFAULT_DATASET));
   }
 
-  private RouteResponse remove(RouteRequest request) {
-    datasets.remove(ref(request));
-    return RouteResponse.noContent();
+  private ItemList items(RouteRequest request) throws IOException {
+    boolean brief = request.booleanParameter("brief");
+    Assessments.Page page =
+        new Assessments.Page(
+            request.intParameter("offset", 0, 0, Integer.MAX_VALUE),
+            request.intParameter(
+                "limit", DEFAULT_ITEMS, 0, brief ? ItemList.MAX_BRIEF_ITEMS : ItemList.MAX_ITEMS),
+            brief);
+    ItemFilter filter = filter(request);
+    return assessments.items(datasets.find(ref(request)).id(), filter, page);
+  }
+
+  private static ItemFilter filter(RouteRequest request) {
+    ItemFilter filter =
+        new ItemFilter(
+            request.queryParameter("label").orElse(null),
+            request.queryParameter("text").orElse(null),
+            request.queryParameter("model").orElse(null),
+            request.queryParameter("answer").orElse(null),
+            request.enumParameter("only", ItemFilter.Only.class).orElse(null));
+    if (filter.model() == null && (filter.answer() != null || filter.only() != null)) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "model", "The parameters answer and only need a model.");
+    }
+    return filter;
   }
 }

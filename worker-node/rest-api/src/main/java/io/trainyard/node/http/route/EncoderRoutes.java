@@ -37,36 +37,14 @@ public record EncoderRoutes(Encoders encoders, RequestFolders folders) {
 
   private void send(RoutingContext routing) {
     WeightsFile file = file(encoder(routing), routing);
-    ResponseOutputStream.stream(
-        routing,
-        folders.executor(),
-        folders.limits(),
-        (out, response) -> {
-          out.beforeFirstByte(
-              () ->
-                  response
-                      .putHeader("Content-Type", "application/octet-stream")
-                      .putHeader("Content-Length", Long.toString(file.bytes())));
-          encoders.copyTo(file, out);
-          return true;
-        });
+    ResponseOutputStream.sendFile(
+        routing, folders, file.bytes(), out -> encoders.copyTo(file, out));
   }
 
   private void receive(RoutingContext routing) {
     Encoder encoder = encoder(routing);
     WeightsFile file = file(encoder, routing);
-    folders
-        .withFolder(
-            routing,
-            folder -> {
-              Path content = folder.resolve(file.sha256());
-              return folders
-                  .bodyWriter(routing)
-                  .writeBody(content)
-                  .compose(saved -> folders.execute(routing, () -> store(encoder, file, content)));
-            })
-        .onSuccess(view -> RouteHandlers.send(routing, RouteResponse.ok(view)))
-        .onFailure(routing::fail);
+    folders.receiveFile(routing, content -> () -> store(encoder, file, content));
   }
 
   private EncoderView store(Encoder encoder, WeightsFile file, Path content) throws IOException {

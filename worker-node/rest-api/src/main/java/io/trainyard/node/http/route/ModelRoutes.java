@@ -6,11 +6,13 @@ import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.QueryParameterCheck;
+import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.ResponseOptions;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
-import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.service.ClusterImportExport;
+import io.trainyard.node.service.ExportRequest;
 import io.trainyard.node.service.Models;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -18,29 +20,33 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Routes for trained models and their files.
+ * Routes for trained models, their files, and exports.
  *
  * @param version version of the program, which determines the ONNX files
  */
 public record ModelRoutes(
-    Models models, RequestExecutors executors, HttpLimits limits, String version) {
+    Models models,
+    ClusterImportExport transfers,
+    RequestExecutors executors,
+    HttpLimits limits,
+    String version) {
 
   private static final int MAX_MODELS = 500;
   private static final int ID_LENGTH_IN_FILE_NAME = 12;
 
   public void addTo(RouteHandlers handlers) {
+    RequestExecutor calls = executors.shortCalls();
     handlers
-        .onExecutor(Route.MODELS, executors.shortCalls(), this::list)
-        .onExecutor(
-            Route.MODEL,
-            executors.shortCalls(),
-            request -> models.find(request.pathParameter("model")))
-        .onExecutor(Route.MODEL_REMOVE, executors.shortCalls(), this::remove)
-        .onExecutor(Route.MODEL_LABEL, executors.shortCalls(), this::label)
-        .onExecutor(Route.MODEL_UNLABEL, executors.shortCalls(), this::unlabel)
-        .onExecutor(Route.MODEL_THRESHOLD, executors.shortCalls(), this::setThreshold)
+        .onExecutor(Route.MODELS, calls, this::list)
+        .onExecutor(Route.MODEL, calls, request -> models.find(request.pathParameter("model")))
+        .withoutContent(
+            Route.MODEL_REMOVE, calls, request -> models.remove(request.pathParameter("model")))
+        .onExecutor(Route.MODEL_LABEL, calls, this::label)
+        .onExecutor(Route.MODEL_UNLABEL, calls, this::unlabel)
+        .onExecutor(Route.MODEL_THRESHOLD, calls, this::setThreshold)
         .onEventLoop(Route.MODEL_CONTENT, this::content)
-        .onEventLoop(Route.MODEL_ONNX, this::onnx);
+        .onEventLoop(Route.MODEL_ONNX, this::onnx)
+        .onEventLoop(Route.EXPORT, this::export);
   }
 
   private ModelList list(RouteRequest request) {
@@ -55,11 +61,6 @@ public record ModelRoutes(
     List<ModelView> found =
         request.submitted(models.list(Integer.MAX_VALUE, 0).models(), ModelView::submittedBy);
     return new ModelList(found.stream().skip(offset).limit(limit).toList(), found.size());
-  }
-
-  private RouteResponse remove(RouteRequest request) {
-    models.remove(request.pathParameter("model"));
-    return RouteResponse.noContent();
   }
 
   private ModelView label(RouteRequest request) {
@@ -135,7 +136,7 @@ public record ModelRoutes(
         });
   }
 
-  static HttpServerResponse zipHeaders(HttpServerResponse response, String name) {
+  private static HttpServerResponse zipHeaders(HttpServerResponse response, String name) {
     return response
         .putHeader("Content-Type", "application/zip")
         .putHeader("Content-Disposition", "attachment; filename=\"" + name + ".zip\"");
@@ -145,5 +146,26 @@ public record ModelRoutes(
     String id = model.id().replaceAll("[^A-Za-z0-9]", "");
     String shown = id.substring(0, Math.min(ID_LENGTH_IN_FILE_NAME, id.length()));
     return model.model().name().toLowerCase(Locale.ROOT) + "-" + shown;
+  }
+
+  /** The file is created while it is sent. */
+  private void export(RoutingContext routing) {
+    QueryParameterCheck.check(Route.EXPORT, routing.queryParams());
+    ExportRequest request =
+        new ExportRequest(
+            routing.queryParam("run"),
+            routing.queryParam("model"),
+            routing.queryParam("dataset"),
+            QueryParameterCheck.isOn(routing, "withDatasets"),
+            QueryParameterCheck.isOn(routing, "withIds"));
+    ResponseOutputStream.stream(
+        routing,
+        executors.transfers(),
+        limits,
+        (out, response) -> {
+          out.beforeFirstByte(() -> zipHeaders(response, "trainyard-export").setChunked(true));
+          transfers.exportTo(request, out);
+          return true;
+        });
   }
 }

@@ -7,16 +7,18 @@ import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonList;
 import io.trainyard.contract.team.PersonRequest;
-import io.trainyard.node.http.RequestExecutors;
+import io.trainyard.contract.token.TokenRequest;
+import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.http.security.TeamGuard;
+import io.trainyard.node.service.Tokens;
 import io.trainyard.node.team.StorageLimit;
 
-/** Routes for the people of a shared cluster. */
-public record PeopleRoutes(StorageLimit storage) {
-  public void addTo(RouteHandlers handlers, RequestExecutors executors) {
+/** Routes for the people of a shared cluster, and for predict tokens. */
+public record PeopleRoutes(StorageLimit storage, Tokens tokens) {
+  public void addTo(RouteHandlers handlers, RequestExecutor calls) {
     handlers
         // The gateway asks this for each connection, so it must not wait behind other calls.
         .onEventLoop(
@@ -24,14 +26,21 @@ public record PeopleRoutes(StorageLimit storage) {
             routing ->
                 RouteHandlers.send(
                     routing, RouteResponse.ok(TeamGuard.admission(routing).caller().person())))
+        .onExecutor(Route.MY_RIGHTS, calls, request -> request.admission().caller().rights())
+        .onExecutor(Route.PEOPLE, calls, this::list)
+        .onExecutor(Route.PERSON_SET, calls, this::set)
+        .withoutContent(
+            Route.PERSON_REMOVE,
+            calls,
+            request -> storage.people().remove(request.pathParameter("person")))
+        .onExecutor(Route.PERSON_TOKEN_CREATE, calls, this::createToken)
+        .onExecutor(Route.TOKENS, calls, request -> tokens.list())
         .onExecutor(
-            Route.MY_RIGHTS,
-            executors.shortCalls(),
-            request -> request.admission().caller().rights())
-        .onExecutor(Route.PEOPLE, executors.shortCalls(), this::list)
-        .onExecutor(Route.PERSON_SET, executors.shortCalls(), this::set)
-        .onExecutor(Route.PERSON_REMOVE, executors.shortCalls(), this::remove)
-        .onExecutor(Route.PERSON_TOKEN_CREATE, executors.shortCalls(), this::createToken);
+            Route.TOKEN_CREATE,
+            calls,
+            request -> RouteResponse.created(tokens.create(request.json(TokenRequest.class))))
+        .withoutContent(
+            Route.TOKEN_REVOKE, calls, request -> tokens.revoke(request.pathParameter("token")));
   }
 
   private PersonList list(RouteRequest request) {
@@ -45,11 +54,6 @@ public record PeopleRoutes(StorageLimit storage) {
         .set(
             request.pathParameter("person"),
             request.json(PersonRequest.class, new PersonRequest(null, null)));
-  }
-
-  private RouteResponse remove(RouteRequest request) {
-    storage.people().remove(request.pathParameter("person"));
-    return RouteResponse.noContent();
   }
 
   /** Otherwise an admin elsewhere could get the passwords of the services with a new token. */

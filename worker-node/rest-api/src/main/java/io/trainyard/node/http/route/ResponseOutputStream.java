@@ -3,6 +3,7 @@ package io.trainyard.node.http.route;
 import io.trainyard.node.http.ClientDisconnectedException;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.upload.RequestFolders;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
@@ -71,6 +72,28 @@ final class ResponseOutputStream extends OutputStream {
         .execute(context, writing)
         .onSuccess(changed -> (changed ? response : response.setStatusCode(NOT_MODIFIED)).end())
         .onFailure(routing::fail);
+  }
+
+  interface StoredFile {
+    void copyTo(OutputStream out) throws IOException;
+  }
+
+  /** Sends a stored file of known length. Event loop only. */
+  static void sendFile(
+      RoutingContext routing, RequestFolders folders, long bytes, StoredFile file) {
+    stream(
+        routing,
+        folders.executor(),
+        folders.limits(),
+        (out, response) -> {
+          out.beforeFirstByte(
+              () ->
+                  response
+                      .putHeader("Content-Type", "application/octet-stream")
+                      .putHeader("Content-Length", Long.toString(bytes)));
+          file.copyTo(out);
+          return true;
+        });
   }
 
   /** Sets an action that runs on the context before the first bytes are sent. */

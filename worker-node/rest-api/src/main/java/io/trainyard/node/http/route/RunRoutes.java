@@ -1,16 +1,23 @@
 package io.trainyard.node.http.route;
 
+import static io.trainyard.node.http.RouteResponse.accepted;
+
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.NetworkPreview;
+import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunQuery.Archived;
 import io.trainyard.contract.run.RunQuery.Sort;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
@@ -25,7 +32,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Routes that submit, list and remove runs, and that show their logs. */
+/** Routes that submit, list, control and remove runs, and that show their logs. */
 public record RunRoutes(Runs runs) {
   private static final int OK = 200;
   private static final String ALL_TRIALS = "all";
@@ -37,7 +44,8 @@ public record RunRoutes(Runs runs) {
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
         .onExecutor(Route.SEND_TASK, executor, this::submit)
-        .onExecutor(Route.TASK_CHECK, executor, this::check)
+        .withoutContent(
+            Route.TASK_CHECK, executor, request -> runs.check(model(request), settings(request)))
         .onExecutor(Route.NETWORK_PREVIEW, executor, this::preview)
         .onExecutor(
             Route.DATASET_DEFAULTS,
@@ -45,34 +53,47 @@ public record RunRoutes(Runs runs) {
             request -> runs.defaults(request.pathParameter("dataset")))
         .onExecutor(Route.RUNS, executor, this::listAsAsked)
         .onExecutor(Route.RUN, executor, request -> runs.find(run(request)))
-        .onExecutor(Route.RUN_REMOVE, executor, this::remove)
-        .onExecutor(Route.RUN_LOGS, executor, this::logs);
+        .withoutContent(Route.RUN_REMOVE, executor, request -> runs.remove(run(request)))
+        .onExecutor(Route.RUN_LOGS, executor, this::logs)
+        .onExecutor(Route.RUN_PAUSE, executor, request -> accepted(runs.pause(run(request))))
+        .onExecutor(Route.RUN_RESUME, executor, request -> accepted(runs.resume(run(request))))
+        .onExecutor(Route.RUN_CANCEL, executor, request -> accepted(runs.cancel(run(request))))
+        .onExecutor(Route.RUN_STOP, executor, request -> accepted(runs.stop(run(request))))
+        .onExecutor(Route.RUN_STEER, executor, this::steer)
+        .onExecutor(Route.RUN_PRIORITY, executor, this::prioritize)
+        .onExecutor(Route.RUN_ANNOTATE, executor, this::annotate)
+        .onExecutor(Route.RUN_RETRY, executor, this::retry)
+        .onExecutor(Route.RUN_CONTINUE, executor, this::continueRun)
+        .onExecutor(Route.RUN_CLONE, executor, this::cloneRun)
+        .onExecutor(
+            Route.CLONE_PREVIEW,
+            executor,
+            request ->
+                runs.previewClone(
+                    run(request), request.json(CloneRequest.class, CloneRequest.SAME)));
   }
 
   private RouteResponse submit(RouteRequest request) {
-    ModelType model = model(request);
-    TaskRequest settings = request.json(TaskRequest.class, TaskRequest.DEFAULTS);
-    SubmitAnswer accepted =
-        runs.as(request.admission().submitter()).submit(model, settings, request.idempotencyKey());
-    return RouteResponse.accepted(accepted).withLocation(accepted.location());
-  }
-
-  private RouteResponse check(RouteRequest request) {
-    runs.check(model(request), request.json(TaskRequest.class, TaskRequest.DEFAULTS));
-    return RouteResponse.noContent();
+    SubmitAnswer answer =
+        asCaller(request).submit(model(request), settings(request), request.idempotencyKey());
+    return accepted(answer).withLocation(answer.location());
   }
 
   /** Hyperparameters are checked while the body is read, and an editor shows their faults, too. */
   private NetworkPreview preview(RouteRequest request) {
     ModelType model = model(request);
     try {
-      return runs.preview(model, request.json(TaskRequest.class, TaskRequest.DEFAULTS));
+      return runs.preview(model, settings(request));
     } catch (TrainyardException e) {
       if (e.code() != ErrorCode.INVALID_HYPERPARAMETER) {
         throw e;
       }
       return NetworkPreview.refused(model, null, e.problem());
     }
+  }
+
+  private static TaskRequest settings(RouteRequest request) {
+    return request.json(TaskRequest.class, TaskRequest.DEFAULTS);
   }
 
   private static @Nullable ModelType model(RouteRequest request) {
@@ -129,11 +150,6 @@ public record RunRoutes(Runs runs) {
     return new RunList(matches.stream().skip(offset).limit(limit).toList(), matches.size());
   }
 
-  private RouteResponse remove(RouteRequest request) {
-    runs.remove(run(request));
-    return RouteResponse.noContent();
-  }
-
   private LogHistory logs(RouteRequest request) {
     return runs.logs(
         run(request), request.intParameter("limit", DEFAULT_LOG_LINES, 1, MAX_LOG_LINES));
@@ -141,5 +157,40 @@ public record RunRoutes(Runs runs) {
 
   private String run(RouteRequest request) {
     return runs.idOf(request.pathParameter("run"));
+  }
+
+  private RouteResponse steer(RouteRequest request) {
+    return accepted(runs.steer(run(request), request.json(SteerRequest.class)));
+  }
+
+  private RunView prioritize(RouteRequest request) {
+    return runs.prioritize(run(request), request.json(PriorityRequest.class));
+  }
+
+  private RunView annotate(RouteRequest request) {
+    return runs.annotate(run(request), request.json(AnnotateRequest.class));
+  }
+
+  private RouteResponse retry(RouteRequest request) {
+    return created(asCaller(request).retry(run(request), request.idempotencyKey()));
+  }
+
+  private RouteResponse continueRun(RouteRequest request) {
+    ContinueRequest changes = request.json(ContinueRequest.class);
+    return created(asCaller(request).continueRun(run(request), changes, request.idempotencyKey()));
+  }
+
+  private RouteResponse cloneRun(RouteRequest request) {
+    CloneRequest changes = request.json(CloneRequest.class, CloneRequest.SAME);
+    return created(asCaller(request).cloneRun(run(request), changes, request.idempotencyKey()));
+  }
+
+  /** A new run belongs to the caller, even if it is derived from another person's run. */
+  private Runs asCaller(RouteRequest request) {
+    return runs.as(request.admission().submitter());
+  }
+
+  private static RouteResponse created(RunView run) {
+    return accepted(run).withLocation(Route.RUN.with(run.runId()));
   }
 }

@@ -16,9 +16,6 @@ import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
 import io.vertx.ext.web.RoutingContext;
-import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
 
 /** Routes for the runs of users' scripts. */
 public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
@@ -55,46 +52,19 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
   private void send(RoutingContext routing) {
     RouteRequest request = RouteRequest.of(Route.SCRIPT_FILE, routing, new byte[0]);
     ScriptFile file = scripts.file(run(request), name(request));
-    ResponseOutputStream.stream(
-        routing,
-        folders.executor(),
-        folders.limits(),
-        (out, response) -> {
-          out.beforeFirstByte(
-              () ->
-                  response
-                      .putHeader("Content-Type", "application/octet-stream")
-                      .putHeader("Content-Length", Long.toString(file.bytes())));
-          scripts.copyTo(file, out);
-          return true;
-        });
+    ResponseOutputStream.sendFile(routing, folders, file.bytes(), out -> scripts.copyTo(file, out));
   }
 
   private void receive(RoutingContext routing) {
     RouteRequest request = RouteRequest.of(Route.SCRIPT_FILE_STORE, routing, new byte[0]);
     String runId = run(request);
     String name = name(request);
-    receive(routing, content -> () -> scripts.storeFile(runId, name, content));
+    folders.receiveFile(routing, content -> () -> scripts.storeFile(runId, name, content));
   }
 
   private void receiveArchive(RoutingContext routing) {
     Person person = TeamGuard.admission(routing).caller().person();
-    receive(routing, zip -> () -> scripts.storeArchive(zip, person));
-  }
-
-  private void receive(RoutingContext routing, Function<Path, Callable<Object>> storing) {
-    folders
-        .withFolder(
-            routing,
-            folder -> {
-              Path content = folder.resolve("file");
-              return folders
-                  .bodyWriter(routing)
-                  .writeBody(content)
-                  .compose(saved -> folders.execute(routing, storing.apply(content)));
-            })
-        .onSuccess(file -> RouteHandlers.send(routing, RouteResponse.ok(file)))
-        .onFailure(routing::fail);
+    folders.receiveFile(routing, zip -> () -> scripts.storeArchive(zip, person));
   }
 
   private static String name(RouteRequest request) {

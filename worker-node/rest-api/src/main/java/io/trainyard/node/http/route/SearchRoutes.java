@@ -23,7 +23,7 @@ public record SearchRoutes(Searches searches) {
                     request.submitted(searches.list().searches(), SearchView::submittedBy)))
         .onExecutor(Route.SEARCH_SUBMIT, executor, this::submit)
         .onExecutor(Route.SEARCH, executor, request -> searches.find(search(request)))
-        .onExecutor(Route.SEARCH_REMOVE, executor, this::remove)
+        .withoutContent(Route.SEARCH_REMOVE, executor, request -> searches.remove(search(request)))
         .onExecutor(Route.SEARCH_PAUSE, executor, request -> control(request, SearchAction.PAUSE))
         .onExecutor(Route.SEARCH_RESUME, executor, request -> control(request, SearchAction.RESUME))
         .onExecutor(
@@ -37,11 +37,6 @@ public record SearchRoutes(Searches searches) {
             request.idempotencyKey(),
             request.admission().submitter());
     return RouteResponse.accepted(search).withLocation(Route.SEARCH.with(search.searchId()));
-  }
-
-  private RouteResponse remove(RouteRequest request) {
-    searches.remove(search(request));
-    return RouteResponse.noContent();
   }
 
   private RouteResponse control(RouteRequest request, SearchAction action) {

@@ -9,6 +9,7 @@ import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.data.kind.Item;
 import io.trainyard.node.http.JsonItem;
+import io.trainyard.node.http.RequestBodyReader.AcceptedFiles;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
@@ -33,6 +34,8 @@ public record SingleItemPredictRoutes(Predictor predictor) {
           "image/heif",
           "image/avif");
 
+  static final AcceptedFiles PICTURES = new AcceptedFiles(PICTURE_TYPES, PictureUse.MAX_FILE_BYTES);
+
   /** The highest class index, because an index is stored in two bytes. */
   private static final int MAX_CLASS = 65_535;
 
@@ -41,12 +44,7 @@ public record SingleItemPredictRoutes(Predictor predictor) {
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers.onExecutorWithFile(
-        Route.MODEL_PREDICT,
-        executors::forItem,
-        PICTURE_TYPES,
-        PictureUse.MAX_FILE_BYTES,
-        TIMEOUT,
-        this::predict);
+        Route.MODEL_PREDICT, executors::forItem, PICTURES, TIMEOUT, this::predict);
     handlers.onExecutor(
         Route.MODEL_INPUTS,
         executors.rows(),

@@ -7,7 +7,6 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.node.team.Caller;
 import io.trainyard.node.team.People;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param people null on a worker, which forwards such requests to a master
  */
 record PersonCheck(@Nullable People people) {
-  private static final String SCHEME = "Bearer ";
 
   /** Returns empty unless the request has one token, which looks like that of a person. */
   static Optional<String> secretOf(HttpServerRequest request) {
-    List<String> given = request.headers().getAll("Authorization");
-    return given.size() == 1 && given.get(0).regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-        ? Optional.of(given.get(0).substring(SCHEME.length()))
-            .filter(secret -> secret.startsWith(Person.TOKEN_PREFIX))
-        : Optional.empty();
+    return TokenCheck.bearerToken(request).filter(secret -> secret.startsWith(Person.TOKEN_PREFIX));
   }
 
   /** Returns the caller, or empty on a worker; throws UNAUTHORIZED. */
@@ -37,7 +31,7 @@ record PersonCheck(@Nullable People people) {
   }
 
   static TrainyardException refused(HttpServerRequest request) {
-    request.response().putHeader("WWW-Authenticate", TokenCheck.CHALLENGE);
+    TokenCheck.challenge(request);
     return Denial.NOT_INVITED.of(ErrorCode.UNAUTHORIZED);
   }
 }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param tokens null on a worker, which forwards these routes to a master that checks the token
  */
 record PredictTokenCheck(@Nullable Tokens tokens) {
-  private static final String SCHEME = "Bearer ";
 
   /** The routes for similar pictures, test items and assessments are excluded: they show data. */
   private static final List<Route> ALLOWED =
@@ -28,10 +27,9 @@ record PredictTokenCheck(@Nullable Tokens tokens) {
 
   /** Returns whether the request has one token, which looks like a predict token. */
   static boolean appliesTo(HttpServerRequest request) {
-    List<String> given = request.headers().getAll("Authorization");
-    return given.size() == 1
-        && given.get(0).regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-        && given.get(0).startsWith(Tokens.PREFIX, SCHEME.length());
+    return TokenCheck.bearerToken(request)
+        .filter(token -> token.startsWith(Tokens.PREFIX))
+        .isPresent();
   }
 
   /** Returns the model label to which the token is bound, or throws UNAUTHORIZED. */
@@ -46,7 +44,7 @@ record PredictTokenCheck(@Nullable Tokens tokens) {
     if (tokens == null) {
       return Optional.empty();
     }
-    String secret = routing.request().getHeader("Authorization").substring(SCHEME.length());
+    String secret = TokenCheck.bearerToken(routing.request()).orElseThrow();
     String label =
         tokens
             .withSecret(secret)
@@ -77,7 +75,7 @@ record PredictTokenCheck(@Nullable Tokens tokens) {
   }
 
   private static TrainyardException refused(RoutingContext routing, String sentence) {
-    routing.response().putHeader("WWW-Authenticate", TokenCheck.CHALLENGE);
+    TokenCheck.challenge(routing.request());
     return new TrainyardException(ErrorCode.UNAUTHORIZED, sentence);
   }
 }

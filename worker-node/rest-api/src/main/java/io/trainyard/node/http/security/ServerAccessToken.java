@@ -16,7 +16,6 @@ import java.util.Base64;
 public final class ServerAccessToken {
   private static final int RANDOM_BYTES = 32;
   private static final int MIN_LENGTH = 16;
-  private static final String SCHEME = "Bearer ";
 
   private final byte[] secret;
 
@@ -40,10 +39,9 @@ public final class ServerAccessToken {
     return new ServerAccessToken(secret);
   }
 
-  /** Compares the token of an Authorization header with this one in constant time. */
-  boolean matches(String authorization) {
-    return authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-        && MessageDigest.isEqual(authorization.substring(SCHEME.length()).getBytes(UTF_8), secret);
+  /** Compares a token with this one in constant time. */
+  boolean matches(String token) {
+    return MessageDigest.isEqual(token.getBytes(UTF_8), secret);
   }
 
   private static void create(Path file, Path headerFile) throws IOException {
@@ -52,7 +50,7 @@ public final class ServerAccessToken {
     String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
     if (writeOwnerOnly(file, secret + "\n")) {
       PatientFiles.delete(headerFile);
-      writeOwnerOnly(headerFile, "Authorization: " + SCHEME + secret + "\n");
+      writeOwnerOnly(headerFile, "Authorization: " + TokenCheck.SCHEME + secret + "\n");
     }
   }
 

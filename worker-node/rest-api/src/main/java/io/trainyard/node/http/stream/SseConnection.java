@@ -68,8 +68,11 @@ final class SseConnection implements EventStreams.Subscriber {
     scheduleDrain();
   }
 
-  /** Sends the headers and the events that have arrived meanwhile. Runs on the context. */
+  /** Sends the headers and the queued events, unless the client has left. Runs on the context. */
   void open() {
+    if (ended) {
+      return;
+    }
     open = true;
     response
         .setChunked(true)

@@ -14,12 +14,12 @@ import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.EventStreams;
 import io.trainyard.node.service.EventStreams.Subscription;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,27 +75,18 @@ public final class SseRoutes {
     reserveStream();
     Context context = routing.vertx().getOrCreateContext();
     SseConnection client = new SseConnection(routing.vertx(), context, routing.request(), limits);
-    AtomicReference<@Nullable Subscription> subscribed = new AtomicReference<>();
-    boolean[] gone = {false};
+    Future<Subscription> subscribed =
+        executor.execute(context, () -> streams.subscribe(run, lastEventId, client));
     routing.addEndHandler(
         end -> {
-          gone[0] = true;
           open.decrementAndGet();
           missed.increment((double) client.missed());
           client.release();
-          close(subscribed.get());
+          // If the client has left early, this closes the subscription as soon as it exists.
+          subscribed.onSuccess(Subscription::close);
         });
-    executor
-        .execute(context, () -> streams.subscribe(run, lastEventId, client))
-        .onSuccess(
-            subscription -> {
-              subscribed.set(subscription);
-              if (gone[0]) {
-                subscription.close();
-              } else {
-                client.open();
-              }
-            })
+    subscribed
+        .onSuccess(subscription -> client.open())
         .onFailure(failure -> fail(routing, failure));
   }
 
@@ -132,11 +123,5 @@ public final class SseRoutes {
 
   private static Optional<String> notBlank(@Nullable String text) {
     return Optional.ofNullable(text).filter(value -> !value.isBlank());
-  }
-
-  private static void close(@Nullable Subscription subscription) {
-    if (subscription != null) {
-      subscription.close();
-    }
   }
 }

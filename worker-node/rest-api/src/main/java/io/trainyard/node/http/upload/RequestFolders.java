@@ -1,8 +1,10 @@
 package io.trainyard.node.http.upload;
 
-import io.trainyard.node.http.Http1RequestBody;
 import io.trainyard.node.http.HttpLimits;
+import io.trainyard.node.http.RequestBodyReader;
 import io.trainyard.node.http.RequestExecutor;
+import io.trainyard.node.http.RouteHandlers;
+import io.trainyard.node.http.RouteResponse;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -23,7 +25,7 @@ public record RequestFolders(
    */
   public <T> Future<T> withFolder(RoutingContext routing, Function<Path, Future<T>> work) {
     HttpServerRequest request = routing.request();
-    long expected = Http1RequestBody.contentLength(request);
+    long expected = RequestBodyReader.contentLength(request);
     if (expected > maxBytes + MAX_FRAMING_BYTES) {
       throw BodyFileWriter.tooLarge(maxBytes);
     }
@@ -33,9 +35,29 @@ public record RequestFolders(
     return execute(routing, () -> tempFolder.createFolder(expected))
         .compose(
             folder -> {
-              Http1RequestBody.sendContinue(request);
+              RequestBodyReader.sendContinue(request);
               return work.apply(folder).eventually(() -> deleteFolder(folder, routing));
             });
+  }
+
+  /** Like {@link #withFolder}, and sends the work's result or failure. */
+  void answer(RoutingContext routing, Function<Path, Future<RouteResponse>> work) {
+    withFolder(routing, work)
+        .onSuccess(response -> RouteHandlers.send(routing, response))
+        .onFailure(routing::fail);
+  }
+
+  /** Saves the body as one file, stores that on the executor, and answers with the result. */
+  public void receiveFile(RoutingContext routing, Function<Path, Callable<Object>> storing) {
+    answer(
+        routing,
+        folder -> {
+          Path file = folder.resolve("file");
+          return bodyWriter(routing)
+              .writeBody(file)
+              .compose(saved -> execute(routing, storing.apply(file)))
+              .map(RouteResponse::ok);
+        });
   }
 
   public BodyFileWriter bodyWriter(RoutingContext routing) {

@@ -8,16 +8,21 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
-import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpServerFileUpload;
+import io.vertx.core.http.HttpServerRequest;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the fields and files of a multipart form and combines them to an upload. */
-record UploadForm(Map<UploadPartName, UploadedFile> files) {
+/**
+ * A multipart form, each of whose files may occur once. The event loop adds the files; after the
+ * last one, any thread may read the form.
+ */
+final class UploadForm implements BodyFileWriter.PartFiles {
   private static final String NAME = "name";
   private static final Set<UploadPartName> IDX =
       EnumSet.of(
@@ -30,26 +35,47 @@ record UploadForm(Map<UploadPartName, UploadedFile> files) {
   private static final Set<UploadPartName> PICTURES =
       EnumSet.of(UploadPartName.PICTURES, UploadPartName.TEST_PICTURES);
 
+  private final Map<UploadPartName, UploadedFile> files = new EnumMap<>(UploadPartName.class);
+  private final HttpServerRequest request;
+  private final Path folder;
+
+  UploadForm(HttpServerRequest request, Path folder) {
+    this.request = request;
+    this.folder = folder;
+  }
+
+  @Override
+  public Path fileOf(HttpServerFileUpload part) {
+    UploadPartName kind = UploadPartName.of(part.name()).orElse(null);
+    if (kind == null || files.containsKey(kind)) {
+      String name = Words.printable(part.name());
+      throw TrainyardException.ofField(
+          INVALID_REQUEST, name, "The part \"" + name + "\" is unknown or occurs twice.");
+    }
+    Path file = folder.resolve(kind.part());
+    files.put(kind, uploadedFile(file, part.filename()));
+    return file;
+  }
+
   /** Reads the form of a dataset. Throws INVALID_REQUEST that names the wrong part. */
-  static DatasetUpload read(MultiMap fields, Map<UploadPartName, UploadedFile> files) {
+  DatasetUpload dataset(boolean ask, @Nullable String submitter) {
     Map<String, String> options = new HashMap<>();
-    fields.forEach(field -> put(options, field.getKey(), field.getValue()));
+    request.formAttributes().forEach(field -> put(options, field.getKey(), field.getValue()));
     String name = options.remove(NAME);
     if (name == null || name.isBlank()) {
       throw missingPart(NAME);
     }
-    return new DatasetUpload(
-        name.strip(), new UploadForm(files).content(), UploadOptions.of(options), false, null);
+    return new DatasetUpload(name.strip(), content(), UploadOptions.of(options), ask, submitter);
   }
 
   /** Reads the file of an import form. Throws INVALID_REQUEST that names the wrong part. */
-  static Path export(MultiMap fields, Map<UploadPartName, UploadedFile> files) {
-    for (String field : fields.names()) {
+  Path export() {
+    for (String field : request.formAttributes().names()) {
       String shown = Words.printable(field);
       throw TrainyardException.ofField(
           INVALID_REQUEST, shown, "An import has no field \"" + shown + "\".");
     }
-    new UploadForm(files).rejectOtherParts(EnumSet.of(UploadPartName.EXPORT));
+    rejectOtherParts(EnumSet.of(UploadPartName.EXPORT));
     UploadedFile export = files.get(UploadPartName.EXPORT);
     if (export == null) {
       throw TrainyardException.ofField(
@@ -112,7 +138,7 @@ record UploadForm(Map<UploadPartName, UploadedFile> files) {
   }
 
   /** Returns the saved file of a part. The client's file name appears only in messages. */
-  static UploadedFile uploadedFile(Path path, String name) {
+  private static UploadedFile uploadedFile(Path path, String name) {
     String last = name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
     return new UploadedFile(path, last.isBlank() ? "the file" : Words.printable(last));
   }

@@ -9,7 +9,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RequestBodyReader;
 import io.trainyard.node.http.RequestJsonReader;
-import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.UploadedFile;
@@ -40,10 +39,7 @@ record VersionRoute(Datasets datasets, RequestFolders folders) {
           "Send the changes as application/json, or with files as multipart/form-data.");
     }
     routing.request().setExpectMultipart(form);
-    folders
-        .withFolder(routing, folder -> receive(routing, form, folder))
-        .onSuccess(response -> RouteHandlers.send(routing, response))
-        .onFailure(routing::fail);
+    folders.answer(routing, folder -> receive(routing, form, folder));
   }
 
   private Future<RouteResponse> receive(RoutingContext routing, boolean form, Path folder) {
