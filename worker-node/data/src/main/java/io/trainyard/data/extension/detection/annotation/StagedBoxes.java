@@ -3,6 +3,7 @@ package io.trainyard.data.extension.detection.annotation;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.internal.label.NamedBoxes;
@@ -11,6 +12,7 @@ import io.trainyard.data.heuristics.Shares;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.picture.file.ExifOrientation;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.staging.ClassCounts;
 import io.trainyard.data.staging.ClassNumbering;
@@ -19,6 +21,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,12 +78,90 @@ public final class StagedBoxes {
     List<String> names = new ArrayList<>();
     List<ClassBox> boxes = new ArrayList<>();
     List<ClassBox> crowds = new ArrayList<>();
-    for (DrawnBox box : new UprightBoxes(notes).of(annotation, size, name)) {
+    for (DrawnBox box : upright(annotation, size, name)) {
       BoundingBox bounds = box.bounds().mapped(BoundingBox.WHOLE, place);
       (box.isCrowd() ? crowds : boxes).add(new ClassBox(names.size(), 1, bounds));
       names.add(box.name());
     }
     return new NamedBoxes(new PictureBoxes(place, boxes, crowds), names);
+  }
+
+  /**
+   * Converts the boxes to fractions of their upright picture, and notes what it guesses and leaves
+   * out. Throws if the picture is to be left out.
+   */
+  private List<DrawnBox> upright(Annotation annotation, UprightSize picture, String name)
+      throws UnreadablePictureException {
+    if (annotation.boxes.size() > PredictedObjects.MAX_BOXES) {
+      throw new UnreadablePictureException(
+          ImportNote.FAULT_TOO_MANY_BOXES, PredictedObjects.MAX_BOXES);
+    }
+    if (annotation.boxes.isEmpty()) {
+      notes.add(ImportNote.PICTURES_WITHOUT_OBJECTS, name);
+      return List.of();
+    }
+    boolean asStored = isDrawnAsStored(annotation, picture, name);
+    UprightSize drawnOn = asStored ? picture.swapped() : picture;
+    BoundingBox stated = annotation.frame(drawnOn);
+    boolean swap = !asStored && picture.isSideways() && annotation.hasSwappedSize(picture);
+    BoundingBox frame = swap ? new BoundingBox(0, 0, stated.ymax(), stated.xmax()) : stated;
+    if (!annotation.fractions && !frame.equals(drawnOn.pixels())) {
+      notes.add(ImportNote.BOXES_SCALED, name);
+    }
+    List<DrawnBox> boxes = new ArrayList<>();
+    Set<DrawnBox> seen = new HashSet<>();
+    for (DrawnBox box : annotation.boxes) {
+      if (!seen.add(box)) {
+        notes.add(ImportNote.BOXES_REPEATED, name);
+        continue;
+      }
+      BoundingBox whole = box.kind() == DrawnBox.Kind.STRETCHED ? stated : frame;
+      BoundingBox fractions = box.bounds().mapped(whole, BoundingBox.WHOLE);
+      BoundingBox upright =
+          asStored ? ExifOrientation.upright(fractions, picture.orientation()) : fractions;
+      inside(box, upright, picture, name).ifPresent(boxes::add);
+    }
+    if (boxes.stream().allMatch(DrawnBox::isCrowd)) {
+      // As a picture without objects, it would teach the model to overlook them.
+      throw new UnreadablePictureException(ImportNote.FAULT_NO_USABLE_BOX);
+    }
+    return boxes;
+  }
+
+  /** Some tools ignore how the camera was held. That shows only if the picture is on its side. */
+  private boolean isDrawnAsStored(Annotation annotation, UprightSize picture, String name)
+      throws UnreadablePictureException {
+    boolean swapped =
+        annotation.hasSize()
+            ? annotation.hasSwappedSize(picture) && !(annotation.upright && picture.isSideways())
+            : annotation.sideOf(picture) < 0;
+    if (swapped && picture.isSideways()) {
+      notes.add(ImportNote.BOXES_TURNED, name);
+      return true;
+    }
+    if (swapped && annotation.width == picture.height() && annotation.height == picture.width()) {
+      throw new UnreadablePictureException(ImportNote.FAULT_SIDES_SWAPPED);
+    }
+    if (picture.orientation() != ExifOrientation.UPRIGHT) {
+      notes.add(ImportNote.BOXES_TAKEN_AS_UPRIGHT, name);
+    }
+    return false;
+  }
+
+  private Optional<DrawnBox> inside(
+      DrawnBox box, BoundingBox upright, UprightSize picture, String name) {
+    BoundingBox clipped = upright.clippedTo(BoundingBox.WHOLE);
+    if (!(clipped.area() > 0)) {
+      notes.add(
+          upright.area() > 0 ? ImportNote.BOXES_OUTSIDE : ImportNote.BOXES_WITHOUT_AREA, name);
+      return Optional.empty();
+    }
+    if (box.isCrowd()) {
+      notes.add(ImportNote.CROWDS_IGNORED, name);
+    } else if (picture.clips(upright)) {
+      notes.add(ImportNote.BOXES_CLIPPED, name);
+    }
+    return Optional.of(new DrawnBox(box.name(), clipped, null, box.kind()));
   }
 
   public List<String> notes() {

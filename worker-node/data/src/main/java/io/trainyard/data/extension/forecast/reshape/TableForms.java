@@ -9,8 +9,8 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSource;
-import io.trainyard.data.extension.forecast.ForecastDetection;
 import io.trainyard.data.extension.forecast.ForecastReader;
+import io.trainyard.data.extension.forecast.ForecastTableReader;
 import io.trainyard.data.extension.forecast.TimeCells;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.DatasetErrors;
@@ -91,9 +91,9 @@ public final class TableForms implements Closeable {
         String across = ImportNote.FORECAST_TIMES_ACROSS.name();
         return forms.notes.stream().anyMatch(note -> note.code().equals(across))
             ? plain.columns().size() <= 3
-                && ForecastDetection.hint(plain, forms.now.options(), WideForms.VALUE).isPresent()
+                && ForecastTableReader.hint(plain, forms.now.options(), WideForms.VALUE).isPresent()
             : !forms.notes.isEmpty()
-                && ForecastDetection.isPlainSeries(plain)
+                && ForecastTableReader.isPlainSeries(plain)
                 && plain.columns().size() == 2;
       }
       String label = upload.options().label();
@@ -101,7 +101,8 @@ public final class TableForms implements Closeable {
           .filter(name -> label == null || name.equalsIgnoreCase(label))
           .anyMatch(
               name ->
-                  ForecastDetection.hint(forms.now.head(), forms.now.options(), name).isPresent());
+                  ForecastTableReader.hint(forms.now.head(), forms.now.options(), name)
+                      .isPresent());
     }
   }
 
@@ -120,7 +121,7 @@ public final class TableForms implements Closeable {
               : table.options().label();
       return forms.notes.isEmpty()
           ? Optional.empty()
-          : ForecastDetection.hint(table.head(), table.options(), label);
+          : ForecastTableReader.hint(table.head(), table.options(), label);
     }
   }
 
