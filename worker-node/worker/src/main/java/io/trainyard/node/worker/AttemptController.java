@@ -1,11 +1,7 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.journal.JournalEvent;
-import io.trainyard.contract.journal.JournalEvent.CheckpointSaved;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
-import io.trainyard.contract.journal.JournalEvent.Started;
-import io.trainyard.contract.journal.JournalEvent.SteerApplied;
-import io.trainyard.contract.journal.JournalEvent.TrialReported;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.ScriptRunSpec;
@@ -16,6 +12,7 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.SteeringList;
 import io.trainyard.node.worker.WorkerDependencies.ProcessExit;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +48,8 @@ final class AttemptController implements TrainingSessionListener {
   private final WorkerExecutor executor;
   private final ProcessExit processExit;
   private final Runnable onEnd;
-  private final TerminalEvents terminalEvents;
+  private final AtomicLong suspendedSeconds;
+
   private final StallDetector stallDetector = new StallDetector();
   private final TrainingSession session;
 
@@ -67,7 +65,6 @@ final class AttemptController implements TrainingSessionListener {
   private boolean started;
   private boolean terminalEventAppended;
   private boolean suspended;
-  private long suspendedTicks;
 
   AttemptController(
       WorkerContext context, AttemptSpec attemptSpec, AttemptOwnership ownership, Runnable onEnd) {
@@ -77,7 +74,8 @@ final class AttemptController implements TrainingSessionListener {
     this.processExit = context.dependencies().processExit();
     this.ownership = ownership;
     this.onEnd = onEnd;
-    this.terminalEvents = new TerminalEvents(ownership);
+    this.suspendedSeconds = context.suspendedSeconds();
+
     this.script = attemptSpec.spec() instanceof ScriptRunSpec;
     this.session = context.dependencies().backend().start(attemptSpec, this);
   }
@@ -187,18 +185,11 @@ final class AttemptController implements TrainingSessionListener {
     }
     suspended = now;
     if (now) {
-      suspendedTicks++;
+      suspendedSeconds.incrementAndGet();
     } else {
       // The training may have suspended itself, so notify it even if nothing changed here.
       session.recheckPermission();
     }
-  }
-
-  /** Seconds for which the training was suspended since the last call. */
-  long takeSuspendedTicks() {
-    long ticks = suspendedTicks;
-    suspendedTicks = 0;
-    return ticks;
   }
 
   /**
@@ -208,7 +199,7 @@ final class AttemptController implements TrainingSessionListener {
   private void handOverAndExit(String why) {
     terminalEventAppended = true;
     log(Level.ERROR, "the training hangs; handing over the run and ending the process: " + why);
-    HandedOver event = terminalEvents.handedOver(why, session.progress().iteration());
+    HandedOver event = ownership.handedOver(why, session.progress().iteration());
     appender.append(event, ownership::isOwner, registry -> processExit.exit(why));
     executor.schedule(TERMINAL_EVENT_TIMEOUT, () -> processExit.exit(why));
   }
@@ -227,16 +218,8 @@ final class AttemptController implements TrainingSessionListener {
     if (stopReason != null || terminalEventAppended) {
       return;
     }
-    Started event =
-        new Started(
-            ownership.runId(),
-            ownership.attempt(),
-            ownership.owner(),
-            start.resumedFrom(),
-            start.metrics(),
-            start.logs());
     appender.append(
-        event,
+        ownership.started(start),
         ownership::isUnstarted,
         registry -> {
           if (ownership.isOwner(registry)) {
@@ -251,29 +234,21 @@ final class AttemptController implements TrainingSessionListener {
   @Override
   public void steeringApplied(long request, long iteration) {
     report(
-        new SteerApplied(
-            ownership.runId(), ownership.attempt(), ownership.owner(), request, iteration),
+        ownership.steerApplied(request, iteration),
         registry -> ownership.isSteeringPending(registry, request));
   }
 
   @Override
   public void epochValidated(int epoch, Score score, double loss) {
     report(
-        new TrialReported(
-            ownership.runId(),
-            ownership.attempt(),
-            ownership.owner(),
-            epoch,
-            score.accuracyOrZero(),
-            loss,
-            Score.errorOf(score)),
+        ownership.trialReported(epoch, score, loss),
         registry -> ownership.isReportWanted(registry, epoch));
   }
 
   @Override
   public void checkpointSaved(Checkpoint checkpoint) {
     report(
-        new CheckpointSaved(ownership.runId(), ownership.attempt(), ownership.owner(), checkpoint),
+        ownership.checkpointSaved(checkpoint),
         registry -> ownership.wouldAdvance(registry, checkpoint.iteration()));
   }
 
@@ -296,7 +271,7 @@ final class AttemptController implements TrainingSessionListener {
       onEnd.run();
     } else {
       appender.append(
-          terminalEvents.of(result, stopReason, started),
+          ownership.terminalEvent(result, stopReason, started),
           ownership::isOwner,
           registry -> onEnd.run());
     }

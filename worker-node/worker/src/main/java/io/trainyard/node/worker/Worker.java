@@ -34,8 +34,6 @@ public final class Worker implements AutoCloseable {
   private final RecordSender sender;
   private final WorkerCore core;
   private final TaskConsumer taskConsumer;
-  private final TrainingBackend backend;
-  private final Clock clock;
 
   /**
    * Appends WorkerStarted to the journal and waits until it is applied.
@@ -73,21 +71,14 @@ public final class Worker implements AutoCloseable {
     WorkerCore core =
         WorkerCore.announce(dependencies, workerId, address, ProcessHandle.current().pid()).join();
     registerMeters(core, meters);
-    return new Worker(timer, sender, core, log, backend, clock);
+    return new Worker(timer, sender, core, log);
   }
 
-  private Worker(
-      SystemScheduler timer,
-      RecordSender sender,
-      WorkerCore core,
-      RecordLog log,
-      TrainingBackend backend,
-      Clock clock) {
+  private Worker(SystemScheduler timer, RecordSender sender, WorkerCore core, RecordLog log) {
     this.timer = timer;
     this.sender = sender;
     this.core = core;
-    this.backend = backend;
-    this.clock = clock;
+
     this.taskConsumer =
         new TaskConsumer(
             log, core.owner().workerId(), core::offer, core::partitionsChanged, core::fenced);
@@ -113,18 +104,7 @@ public final class Worker implements AutoCloseable {
 
   /** Never blocks. */
   public WorkerView status() {
-    return new WorkerView(
-        "UP",
-        core.owner().workerId(),
-        core.address(),
-        backend.device(),
-        1,
-        core.freeSlots(),
-        core.partitions(),
-        clock.instant(),
-        core.progress().orElse(null),
-        backend.helpedRun().orElse(null),
-        null);
+    return core.status();
   }
 
   /** Saves a checkpoint, hands over the current run within 13 s, and leaves the group. */

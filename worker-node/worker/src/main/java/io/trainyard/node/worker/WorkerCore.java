@@ -1,5 +1,6 @@
 package io.trainyard.node.worker;
 
+import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.RunProgress;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ public final class WorkerCore {
   private final TaskClaimer taskClaimer;
   private final CompletableFuture<Void> shutdownDone = new CompletableFuture<>();
   private volatile List<Integer> partitions = List.of();
-  private final AtomicLong suspendedSeconds = new AtomicLong();
+
   private volatile boolean shuttingDown;
 
   /**
@@ -122,12 +122,20 @@ public final class WorkerCore {
     return owner;
   }
 
-  public String address() {
-    return address;
-  }
-
-  public List<Integer> partitions() {
-    return partitions;
+  WorkerView status() {
+    TrainingBackend backend = dependencies.backend();
+    return new WorkerView(
+        "UP",
+        owner.workerId(),
+        address,
+        backend.device(),
+        1,
+        slot.freeSlots(),
+        partitions,
+        dependencies.clock().instant(),
+        progress().orElse(null),
+        backend.helpedRun().orElse(null),
+        null);
   }
 
   public int freeSlots() {
@@ -140,11 +148,11 @@ public final class WorkerCore {
 
   /** Number of events not applied yet at the last known journal end. */
   public long journalLag() {
-    return context.journalPoller().lag();
+    return context.availability().lag();
   }
 
   public long suspendedSeconds() {
-    return suspendedSeconds.get();
+    return context.suspendedSeconds().get();
   }
 
   /** Returns whether the brokers answer and all events are applied. */
@@ -180,12 +188,7 @@ public final class WorkerCore {
       slot.attempt().ifPresent(attempt -> attempt.stop(StopReason.SHUTDOWN));
       heartbeats.sendNow();
     }
-    slot.attempt()
-        .ifPresent(
-            attempt -> {
-              attempt.tick();
-              suspendedSeconds.addAndGet(attempt.takeSuspendedTicks());
-            });
+    slot.attempt().ifPresent(AttemptController::tick);
   }
 
   private void startAttempt(Task task) {

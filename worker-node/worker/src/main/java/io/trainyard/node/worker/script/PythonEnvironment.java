@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 record PythonEnvironment(
     Enclosure enclosure, Map<String, String> variables, Optional<Path> python) {
   private static final boolean WINDOWS = File.separatorChar == '\\';
+  private static final Pattern DIST_INFO = Pattern.compile("^([\\w.]+)-([^-]+)\\.dist-info$");
 
   static PythonEnvironment prepare(ScriptFolder script, ScriptCache cache, Enclosure enclosure)
       throws IOException, InterruptedException {
@@ -69,7 +72,7 @@ record PythonEnvironment(
         Map.of("VIRTUAL_ENV", environment.toString()));
   }
 
-  /** The programs beside this Python, such as torchrun, come first. */
+  /** Puts this Python's folder first in PATH, so that its tools, such as torchrun, are found. */
   private PythonEnvironment with(Path program, Map<String, String> further) {
     Map<String, String> inherited = enclosure.variables();
     String path =
@@ -99,9 +102,10 @@ record PythonEnvironment(
         "Making a virtual environment", List.of(required(), "-m", "venv", "" + entry), variables);
     made.pip("Installing requirements.txt", client, List.of("-r", file.toString()));
     PatientFiles.delete(file);
-    InstalledPackages installed = InstalledPackages.in(entry);
-    Path pins = Files.write(client.folder().resolve("installed.txt"), installed.pins());
-    List<String> missing = client.dependencies().stream().filter(installed::lacks).toList();
+    List<String> installed = installedIn(entry);
+    Path pins = Files.write(client.folder().resolve("installed.txt"), installed);
+    List<String> missing =
+        client.dependencies().stream().filter(needed -> lacks(installed, needed)).toList();
     if (!missing.isEmpty()) {
       Stream<String> options = Stream.of("--prefer-binary", "-c", pins.toString());
       made.pip(
@@ -109,6 +113,22 @@ record PythonEnvironment(
           client,
           Stream.concat(options, missing.stream()).toList());
     }
+  }
+
+  /** Lists the packages of a virtual environment, each as "name==version". */
+  private static List<String> installedIn(Path environment) throws IOException {
+    try (Stream<Path> files = Files.walk(environment, 4)) {
+      return files
+          .filter(file -> file.resolveSibling("").endsWith("site-packages"))
+          .flatMap(file -> DIST_INFO.matcher(file.getFileName().toString()).results())
+          .map(found -> found.group(1).toLowerCase(Locale.ROOT) + "==" + found.group(2))
+          .toList();
+    }
+  }
+
+  private static boolean lacks(List<String> installed, String requirement) {
+    String name = requirement.split("[^\\w.-]", 2)[0].replace('-', '_');
+    return installed.stream().noneMatch(pin -> pin.startsWith(name + "=="));
   }
 
   private void pip(String purpose, OwnClient client, List<String> packages)

@@ -85,7 +85,7 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
     }
     return grown.isEmpty()
         ? networks
-        : new TreeBlend(job, networks, grown, () -> ModelAssessor.step(control)).finish(seconds);
+        : new TreeBlend(job, networks, grown, control::stepWhileSaving).finish(seconds);
   }
 
   @Override

@@ -138,11 +138,7 @@ final class CheckpointSaver {
    */
   void saveNow(
       TrainingProgress progress, Supplier<TrainingSnapshot> state, TrainingControl control) {
-    control.retryUntilImmediateStop(
-        () -> {
-          currentSave.join();
-          return null;
-        });
+    control.retryUntilImmediateStop(currentSave::join);
     if (progress.iteration() <= newestIteration) {
       return;
     }

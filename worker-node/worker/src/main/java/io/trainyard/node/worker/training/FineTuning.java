@@ -173,7 +173,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
           verdict);
     }
     frozenResult.release();
-    Runnable step = () -> ModelAssessor.step(control);
+    Runnable step = control::stepWhileSaving;
     TrainingJob embedded = embedded(tuned, step);
     TrainedModel model =
         TrainedModel.ofParameters(

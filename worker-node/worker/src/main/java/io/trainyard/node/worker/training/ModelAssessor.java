@@ -57,18 +57,15 @@ record ModelAssessor(
       @Nullable NumberErrors testErrors) {}
 
   Assessed assess(
-      TrainedModel model,
-      TrainingJob job,
-      TrainingOutcome.Finished finished,
-      TrainingControl control)
+      TrainedModel model, TrainingJob job, TrainingOutcome.Finished finished, Runnable keepAlive)
       throws IOException {
     Optional<WholeTablePredictor> wholeTables = model.provenance().kind().wholeTablePredictor();
     if (wholeTables.isPresent()) {
-      try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
+      try (RunForecaster pretrained = new RunForecaster(weights, keepAlive)) {
         InferenceModel inUse =
             new InferenceModel(
                 model.provenance().hyperparameters(), model::predict, pretrained::forecast);
-        WholeTablePredictor.Assessed judged = wholeTables.get().assess(inUse, () -> step(control));
+        WholeTablePredictor.Assessed judged = wholeTables.get().assess(inUse, keepAlive);
         return new Assessed(
             model.with(model.provenance().withPreparation(judged.preparation())),
             Optional.of(judged.assessment()),
@@ -77,8 +74,9 @@ record ModelAssessor(
             judged.errors());
       }
     }
-    TrainedModel calibrated = calibrate(model, job, finished.heldOut(), control);
-    Optional<Assessor.Result> result = assessHeldOut(calibrated, job, finished.heldOut(), control);
+    TrainedModel calibrated = calibrate(model, job, finished.heldOut(), keepAlive);
+    Optional<Assessor.Result> result =
+        assessHeldOut(calibrated, job, finished.heldOut(), keepAlive);
     EvaluationResult test =
         job.layout()
             .target()
@@ -97,12 +95,9 @@ record ModelAssessor(
    * returned unchanged.
    */
   static TrainedModel calibrate(
-      TrainedModel model,
-      TrainingJob job,
-      List<HeldOutPrediction> heldOut,
-      TrainingControl control) {
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable keepAlive) {
     try {
-      return ModelCalibrator.calibrate(model, job, heldOut, () -> step(control));
+      return ModelCalibrator.calibrate(model, job, heldOut, keepAlive);
     } catch (TrainingStoppedException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
@@ -116,13 +111,10 @@ record ModelAssessor(
    * stored.
    */
   private Optional<Assessor.Result> assessHeldOut(
-      TrainedModel model,
-      TrainingJob job,
-      List<HeldOutPrediction> heldOut,
-      TrainingControl control) {
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable keepAlive) {
     try {
       return Assessor.assess(
-          new FinishedTraining(model, job, heldOut, helperPredictions, labels, () -> step(control)),
+          new FinishedTraining(model, job, heldOut, helperPredictions, labels, keepAlive),
           diagnosis,
           changes);
     } catch (TrainingStoppedException e) {
@@ -139,17 +131,6 @@ record ModelAssessor(
    */
   static TrainedModel attach(TrainedModel model, Assessment assessment) {
     return model.withAssessment(Json.bytes(assessment.withFindings(List.of())));
-  }
-
-  /**
-   * Reports progress, and throws if an immediate stop was requested. After other stop requests, the
-   * finished model is still saved.
-   */
-  static void step(TrainingControl control) {
-    control.countStep();
-    if (control.stopMode() == TrainingControl.StopMode.IMMEDIATE) {
-      throw new TrainingStoppedException();
-    }
   }
 
   /** The pretrained forecaster of one run, which is loaded at its first use. */

@@ -1,10 +1,14 @@
 package io.trainyard.node.worker.training;
 
+import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Caveat;
-import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.Score;
 import io.trainyard.engine.assessment.KnownLeaks;
 import io.trainyard.engine.model.KnownPredictions;
@@ -22,7 +26,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +78,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
     TrainingOutcome.Finished finished = honest.orElse(candidate.finished());
     Caveat caveat = leaks.caveat(honest.isPresent());
     ModelAssessor.Assessed assessed =
-        assessor.assess(candidate.model(), candidate.job(), finished, control);
+        assessor.assess(candidate.model(), candidate.job(), finished, control::stepWhileSaving);
     boolean backtested = provenance.kind().wholeTablePredictor().isPresent();
     double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS_PER_SECOND : 0;
     Optional<Assessment> assessment = assessed.assessment().map(found -> found.withCaveat(caveat));
@@ -92,31 +98,25 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
             ? null
             : storeAnswers(assessed.answers().get().bytes(), attributes, control);
     double saveSeconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
-    RunResult result =
-        result(
-            model,
-            finished,
-            assessed.testScore(),
-            assessed.testErrors(),
-            seconds(
-                finished.phaseTimes(),
-                loadSeconds,
-                candidate.choiceSeconds() + backtestSeconds,
-                saveSeconds - backtestSeconds));
+    PhaseTimes times = finished.phaseTimes();
+    PhaseTimes seconds =
+        new PhaseTimes(
+            loadSeconds + times.load(),
+            times.train(),
+            times.validate(),
+            times.test() + (candidate.choiceSeconds() + backtestSeconds),
+            saveSeconds - backtestSeconds);
+    RunResult result = result(model, finished, assessed, seconds);
     Assessment baseAssessment =
         assessment.orElseGet(() -> Assessment.of(result, provenance.labels()).withCaveat(caveat));
     Assessment marked =
-        MissingEncoderFinding.mark(candidate.completion().apply(baseAssessment), attemptSpec);
+        markMissingEncoder(candidate.completion().apply(baseAssessment), attemptSpec);
     return result
-        .withAssessment(
-            NoBetterEpochFinding.mark(marked, attemptSpec.startFrom(), finished.newestEpoch()))
+        .withAssessment(markNoBetterEpoch(marked, attemptSpec.startFrom(), finished.newestEpoch()))
         .withAnswers(answersId);
   }
 
-  /**
-   * Stores the held-out predictions as a separate blob of an existing kind. Version 0.2.0 would
-   * refuse both a model file with another entry and a blob of a new kind.
-   */
+  /** Stores the held-out predictions as a separate blob, which has the kind MANIFEST. */
   private String storeAnswers(
       byte[] answers, Map<String, String> attributes, TrainingControl control) {
     return control
@@ -128,8 +128,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
   private static RunResult result(
       BlobRecord model,
       TrainingOutcome.Finished finished,
-      Score test,
-      @Nullable NumberErrors testErrors,
+      ModelAssessor.Assessed assessed,
       PhaseTimes seconds) {
     return new RunResult(
         model.id(),
@@ -139,7 +138,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         finished.iteration(),
         finished.trainLoss(),
         Score.accuracyOf(finished.validationScore()),
-        test.accuracyOrZero(),
+        assessed.testScore().accuracyOrZero(),
         finished.test().loss(),
         finished.test().confusion(),
         finished.itemsPerSecond(),
@@ -147,15 +146,54 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         finished.workers().isEmpty() ? null : finished.workers(),
         finished.best().map(BestEpoch::epoch).orElse(null),
         Score.errorOf(finished.validationScore()),
-        testErrors,
+        assessed.testErrors(),
         /* estimate= */ null,
         /* findings= */ List.of(),
         null,
         List.of());
   }
 
-  private static PhaseTimes seconds(PhaseTimes times, double load, double test, double save) {
-    return new PhaseTimes(
-        load + times.load(), times.train(), times.validate(), times.test() + test, save);
+  /** Adds a finding if the master could not get the encoder that it had chosen. */
+  static Assessment markMissingEncoder(Assessment assessment, AttemptSpec attempt) {
+    String superseded = FindingCode.PRETRAINED_WOULD_HELP.name();
+    return Optional.ofNullable(attempt.training().choice())
+        .flatMap(ModelChoice::missedEncoder)
+        .map(
+            encoder ->
+                FindingCode.WEAKER_MODEL.with(
+                    Remedy.trainWithEncoder(attempt.datasetId(), encoder), encoder))
+        .map(weaker -> putFirst(weaker, assessment, other -> other.code().equals(superseded)))
+        .orElse(assessment);
+  }
+
+  /** Puts a finding first, and drops those that it makes obsolete. */
+  private static Assessment putFirst(
+      Finding first, Assessment assessment, Predicate<Finding> obsolete) {
+    Stream<Finding> others = assessment.findings().stream().filter(obsolete.negate());
+    return assessment.withFindings(
+        Stream.concat(Stream.of(first), others).limit(Finding.MAX_PER_RUN).toList());
+  }
+
+  /**
+   * Adds a finding if no epoch of a continued run beat the network that it started from.
+   *
+   * @param start null unless the run continues another one
+   * @param newestEpoch the last epoch that has changed the model
+   */
+  static Assessment markNoBetterEpoch(
+      Assessment assessment, @Nullable Checkpoint start, int newestEpoch) {
+    if (start == null || newestEpoch >= firstNewEpoch(start)) {
+      return assessment;
+    }
+    Finding finding = FindingCode.NO_BETTER_EPOCH.with(Remedy.none());
+    return putFirst(finding, assessment, other -> other.remedy().action().equals(Remedy.CONTINUE));
+  }
+
+  /**
+   * A checkpoint without a validation score lies within an epoch, which the continued run
+   * completes.
+   */
+  private static int firstNewEpoch(Checkpoint start) {
+    return start.validationScore() == null ? start.epoch() : start.epoch() + 1;
   }
 }

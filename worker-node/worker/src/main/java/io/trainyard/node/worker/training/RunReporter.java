@@ -61,6 +61,15 @@ final class RunReporter {
   private volatile @Nullable Score score;
   private Supplier<List<ComputerWork>> computers = List::of;
 
+  // Other threads see these values only through the field progress.
+  private RunProgress.Phase phase = RunProgress.Phase.LOADING;
+  private int epoch;
+  private int epochs;
+  private long iteration;
+  private long totalIterations;
+  private @Nullable Double loss;
+  private @Nullable Double itemsPerSecond;
+
   RunReporter(
       AttemptSpec attemptSpec,
       String workerId,
@@ -72,18 +81,8 @@ final class RunReporter {
     this.metrics = metrics;
     this.clock = clock;
     this.nanoTime = nanoTime;
-    int epochs = attemptSpec.training().hyperparameters().epochs();
-    this.progress =
-        RunProgress.ofOneWorker(
-            attemptSpec.runId(),
-            attemptSpec.attempt(),
-            RunProgress.Phase.LOADING,
-            0,
-            epochs,
-            0,
-            0,
-            null,
-            null);
+    this.epochs = attemptSpec.training().hyperparameters().epochs();
+    this.progress = currentProgress();
   }
 
   RunProgress progress() {
@@ -96,28 +95,18 @@ final class RunReporter {
   }
 
   /** Sets the progress to that of the state from which the attempt starts. */
-  void startFrom(int epochsDone, long iteration) {
-    RunProgress previous = progress;
-    setProgress(
-        previous.phase(),
-        epochsDone,
-        Math.max(epochsDone, previous.epochs()),
-        iteration,
-        previous.totalIterations(),
-        null,
-        null);
+  void startFrom(int epochsDone, long iterationsDone) {
+    epoch = epochsDone;
+    epochs = Math.max(epochsDone, epochs);
+    iteration = iterationsDone;
+    loss = null;
+    itemsPerSecond = null;
+    progress = currentProgress();
   }
 
-  void enterPhase(RunProgress.Phase phase) {
-    RunProgress previous = progress;
-    setProgress(
-        phase,
-        previous.epoch(),
-        previous.epochs(),
-        previous.iteration(),
-        previous.totalIterations(),
-        previous.loss(),
-        previous.imagesPerSecond());
+  void enterPhase(RunProgress.Phase next) {
+    phase = next;
+    progress = currentProgress();
   }
 
   /** Shows the progress of the encoding, until the attempt enters its next phase. */
@@ -125,32 +114,23 @@ final class RunReporter {
     progress = progress.withEncoding(encoded);
   }
 
-  private void setProgress(
-      RunProgress.Phase phase,
-      int epoch,
-      int epochs,
-      long iteration,
-      long totalIterations,
-      @Nullable Double loss,
-      @Nullable Double imagesPerSecond) {
-    progress =
-        new RunProgress(
-            attemptSpec.runId(),
-            attemptSpec.attempt(),
-            phase,
-            epoch,
-            epochs,
-            iteration,
-            totalIterations,
-            loss,
-            imagesPerSecond,
-            phase == RunProgress.Phase.TRAINING || phase == RunProgress.Phase.VALIDATING
-                ? shownWorkers()
-                : null,
-            /* workerLimit= */ null,
-            /* encoding= */ null,
-            Score.errorOf(score),
-            null);
+  private RunProgress currentProgress() {
+    boolean trains = phase == RunProgress.Phase.TRAINING || phase == RunProgress.Phase.VALIDATING;
+    return new RunProgress(
+        attemptSpec.runId(),
+        attemptSpec.attempt(),
+        phase,
+        epoch,
+        epochs,
+        iteration,
+        totalIterations,
+        loss,
+        itemsPerSecond,
+        trains ? shownWorkers() : null,
+        /* workerLimit= */ null,
+        /* encoding= */ null,
+        Score.errorOf(score),
+        null);
   }
 
   /** Adds what each computer has done to the progress. Only the training thread asks for it. */
@@ -158,7 +138,7 @@ final class RunReporter {
     computers = source;
   }
 
-  /** An owner that is alone says so only if others wait for their data or are not used. */
+  /** Returns null for a run on one worker, unless other computers wait for data or are unused. */
   private @Nullable RunWorkers shownWorkers() {
     List<ComputerWork> work = computers.get();
     boolean unused = work.stream().anyMatch(computer -> computer.released() != null);
@@ -201,14 +181,13 @@ final class RunReporter {
 
   /** Updates the progress, and sends a metric with the same values. */
   void iterationDone(IterationReport report, @Nullable List<Finding> findings) {
-    setProgress(
-        RunProgress.Phase.TRAINING,
-        report.epoch(),
-        report.epochs(),
-        report.iteration(),
-        report.totalIterations(),
-        report.loss(),
-        report.itemsPerSecond());
+    epoch = report.epoch();
+    epochs = report.epochs();
+    iteration = report.iteration();
+    totalIterations = report.totalIterations();
+    loss = report.loss();
+    itemsPerSecond = report.itemsPerSecond();
+    enterPhase(RunProgress.Phase.TRAINING);
     Instant trainedAt = clock.instant().minus(report.age());
     lastPointTime = trainedAt.isAfter(lastPointTime) ? trainedAt : lastPointTime;
     metrics.accept(
@@ -269,15 +248,11 @@ final class RunReporter {
 
   /** Shortens the planned epochs and iterations to those that were done, and logs the reason. */
   void stoppedEarly(EarlyStopReport stop) {
-    RunProgress previous = progress;
-    setProgress(
-        previous.phase(),
-        stop.epoch(),
-        stop.epoch(),
-        stop.iteration(),
-        stop.iteration(),
-        previous.loss(),
-        previous.imagesPerSecond());
+    epoch = stop.epoch();
+    epochs = epoch;
+    iteration = stop.iteration();
+    totalIterations = iteration;
+    progress = currentProgress();
     info(
         String.format(
             Locale.ROOT,
@@ -293,7 +268,7 @@ final class RunReporter {
     if (outcome instanceof SessionOutcome.Finished finished) {
       info("test " + text(finished.result().testScore()));
     } else if (outcome instanceof SessionOutcome.PermanentFailure failure) {
-      error(failure.error().message());
+      log(Level.ERROR, failure.error().message());
     } else if (outcome instanceof SessionOutcome.TemporaryFailure failure) {
       warn(failure.error().message());
     } else {
@@ -308,10 +283,6 @@ final class RunReporter {
 
   void warn(String message) {
     log(Level.WARN, message);
-  }
-
-  void error(String message) {
-    log(Level.ERROR, message);
   }
 
   private void log(Level level, String message) {

@@ -109,6 +109,17 @@ final class TrainingControl {
     }
   }
 
+  /**
+   * Counts a step, and throws only on an immediate stop. After other stop requests, the finished
+   * model is still saved.
+   */
+  void stepWhileSaving() {
+    countStep();
+    if (stopMode == StopMode.IMMEDIATE) {
+      throw new TrainingStoppedException();
+    }
+  }
+
   long steps() {
     return steps.get();
   }

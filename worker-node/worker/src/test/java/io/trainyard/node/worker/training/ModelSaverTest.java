@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Assessment;
@@ -15,9 +16,12 @@ import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.worker.AttemptSpec;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-class MissingEncoderFindingTest {
+class ModelSaverTest {
   private static final List<Finding> FOUND =
       List.of(
           FindingCode.PRETRAINED_WOULD_HELP.with(Remedy.inspect(), 42, "resnet18"),
@@ -44,6 +48,36 @@ class MissingEncoderFindingTest {
   @Test
   void aModelThatTheUserWantedKeepsItsFindings() {
     assertThat(marked(ReasonCode.CHOSE_FOR_SETTING, "CNN", "encoder")).isEqualTo(FOUND);
+  }
+
+  /** Without an accuracy, the earlier run has ended within epoch 8. */
+  @ParameterizedTest
+  @CsvSource({
+    "0.9, 6, NO_BETTER_EPOCH",
+    "0.9, 8, NO_BETTER_EPOCH",
+    "0.9, 9, TOO_FEW_EPOCHS",
+    ", 7, NO_BETTER_EPOCH",
+    ", 8, TOO_FEW_EPOCHS"
+  })
+  void replacesTheAdviceToContinueUnlessANewEpochChangedTheModel(
+      @Nullable Double accuracy, int newestEpoch, String code) {
+    Checkpoint start = new Checkpoint("blob", 1, 8, 80, accuracy, null, null);
+    Finding advice = FindingCode.TOO_FEW_EPOCHS.with(Remedy.moreEpochs(10), 11, 2, 5);
+    Assessment found =
+        Assessment.withoutVerdict(
+            null,
+            List.of(advice),
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            ItemPage.EMPTY,
+            ItemPage.EMPTY,
+            List.of());
+
+    assertThat(ModelSaver.markNoBetterEpoch(found, start, newestEpoch).findings())
+        .extracting(Finding::code)
+        .containsExactly(code);
   }
 
   private static List<Finding> marked(ReasonCode why, Object... values) {
@@ -73,6 +107,6 @@ class MissingEncoderFindingTest {
             ItemPage.EMPTY,
             ItemPage.EMPTY,
             List.of());
-    return MissingEncoderFinding.mark(assessment, attempt).findings();
+    return ModelSaver.markMissingEncoder(assessment, attempt).findings();
   }
 }
