@@ -8,6 +8,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.config.HostPort;
 import io.trainyard.node.config.NodeConfig;
+import io.trainyard.node.http.NodeServices.MasterServices;
 import io.trainyard.node.http.openapi.OpenApiDocument;
 import io.trainyard.node.http.predict.PredictionsRoute;
 import io.trainyard.node.http.route.AssessmentRoutes;
@@ -32,6 +33,7 @@ import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.http.upload.UploadTempFolder;
 import io.trainyard.node.report.Reports;
 import io.trainyard.node.service.EventStreams;
+import io.trainyard.node.team.People;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -81,17 +83,11 @@ record NodeRouter(
     router.route().handler(NodeRouter::addCommonHeaders);
     router.route().handler(NodeRouter::rejectOtherVersion);
     router.route().handler(NodeRouter::rejectMalformedUri);
+    MasterServices master = services instanceof MasterServices own ? own : null;
+    People people = master == null ? null : master.permissions().people();
     router
         .route()
-        .handler(
-            new AccessFilter(
-                config,
-                token,
-                services instanceof NodeServices.MasterServices master ? master.tokens() : null,
-                services instanceof NodeServices.MasterServices master
-                    ? master.permissions().people()
-                    : null));
-
+        .handler(new AccessFilter(config, token, master == null ? null : master.tokens(), people));
     RouteHandlers handlers = new RouteHandlers(limits);
     new HealthRoutes(services.health(), services.kafka(), registry, executors.healthChecks())
         .addTo(handlers);
@@ -101,27 +97,23 @@ record NodeRouter(
             executors.healthChecks(),
             limits,
             config.http().maxStreams(),
-            services instanceof NodeServices.WorkerServices
-                ? Optional.of(node.forwarding()::forward)
-                : Optional.empty(),
+            master == null ? Optional.of(node.forwarding()::forward) : Optional.empty(),
             registry)
         .addTo(handlers);
-    if (services instanceof NodeServices.MasterServices master) {
+    if (master != null) {
       addMasterRoutes(handlers, master, config, version, limits, executors);
     } else if (services instanceof NodeServices.WorkerServices worker) {
       handlers.onExecutor(Route.STATUS, executors.shortCalls(), request -> worker.status().get());
     }
     TeamGuard guard =
-        services instanceof NodeServices.MasterServices master
-            ? new TeamGuard(master.permissions(), executors.shortCalls())
-            : null;
+        master == null ? null : new TeamGuard(master.permissions(), executors.shortCalls());
     servedRoutes.routes().forEach(route -> node.bindRoute(route, handlers, guard));
     return node;
   }
 
   /** A worker knows runs by id only, and forwards other requests for a stream to the master. */
   private static EventStreams streams(NodeServices services) {
-    if (services instanceof NodeServices.MasterServices master) {
+    if (services instanceof MasterServices master) {
       return (run, lastEventId, subscriber) ->
           master
               .streams()
@@ -132,7 +124,7 @@ record NodeRouter(
 
   private static void addMasterRoutes(
       RouteHandlers handlers,
-      NodeServices.MasterServices master,
+      MasterServices master,
       NodeConfig config,
       String version,
       HttpLimits limits,

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.stream.Stream;
 
 /** Decides whether a person may call a route, and records what must leave a trace. Thread-safe. */
 public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploads) {
@@ -84,7 +83,7 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
       references.refuseUnknown(path);
     }
     if (route.stores()) {
-      storage.check(caller.person(), Stream.empty());
+      storage.checkRoomFor(caller.person(), 0);
     }
     // A new person's first token is the event of the invitation.
     boolean adds =
@@ -146,7 +145,8 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
   }
 
   /**
-   * A free label of a predict token is the host's, or a member's model would answer its programs.
+   * An unused label to which a predict token is bound belongs to the host. Otherwise a member could
+   * label their own model, which would then answer the requests with that token.
    */
   private Optional<String> holderOf(String label) {
     return storage

@@ -48,7 +48,7 @@ public record StorageLimit(
   public void checkRoomFor(DatasetView added) {
     Optional.ofNullable(added.submittedBy())
         .flatMap(people::find)
-        .ifPresent(owner -> check(owner, Stream.of(added)));
+        .ifPresent(owner -> check(owner, Stream.of(added), 0));
   }
 
   /** Throws INSUFFICIENT_STORAGE if a member has no room for so many more bytes. */
@@ -68,11 +68,7 @@ public record StorageLimit(
         .ifPresent(owner -> checkRoomFor(owner, bytes - replaced));
   }
 
-  /** Throws INSUFFICIENT_STORAGE if a member would be beyond the limit with these datasets. */
-  void check(Person person, Stream<DatasetView> added) {
-    check(person, added, 0);
-  }
-
+  /** Throws INSUFFICIENT_STORAGE if these datasets and bytes would take a member over the limit. */
   private void check(Person person, Stream<DatasetView> added, long bytes) {
     Long limit = person.maxBytes();
     if (limit == null || person.role() == Role.ADMIN) {

@@ -14,9 +14,6 @@ import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import io.trainyard.node.service.Predictor.ReadItem;
 import io.trainyard.node.service.UploadedFile;
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerResponse;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,10 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /**
- * Classifies the items of a request and writes the answer. Blocking.
+ * Classifies the items of a request and writes the body of the answer. Each method named write
+ * returns the headers for that body. Blocking.
  *
  * @param clientGone whether nobody waits for the answer any more
  * @param spaceCheck throws if this many more bytes on disk would leave too little free space
@@ -42,7 +39,7 @@ record PredictionAnswerWriter(
     BooleanSupplier clientGone,
     LongConsumer spaceCheck) {
 
-  AnswerHead write(ReceivedItems received, Path file) throws IOException {
+  Map<String, String> write(ReceivedItems received, Path file) throws IOException {
     try (OutputStream out =
         new BufferedOutputStream(
             new DiskCheckedOutputStream(Files.newOutputStream(file), spaceCheck))) {
@@ -69,45 +66,41 @@ record PredictionAnswerWriter(
     return new ReadItem(file.name(), 0, () -> file.asPicture(query.invert(), query.fit()));
   }
 
-  AnswerHead write(ReceivedItems.JsonBody json, OutputStream out) throws IOException {
+  Map<String, String> write(ReceivedItems.JsonBody json, OutputStream out) throws IOException {
     try (JsonItems items = JsonItems.open(json.source(), query)) {
       return write(items.toItems(), out);
     }
   }
 
-  private AnswerHead write(Items items, OutputStream out) throws IOException {
+  private Map<String, String> write(Items items, OutputStream out) throws IOException {
     if (query.coco()) {
       CocoPredictions coco = new CocoPredictions();
-      var unused = classify(items, query.top(), coco);
+      var unused = classify(items, coco);
       out.write(coco.bytes());
-      return new AnswerHead(Map.of("Content-Type", BodyFormat.JSON_TYPE));
+      return Map.of("Content-Type", BodyFormat.JSON_TYPE);
     }
     if (query.csv()) {
       PredictionList summary =
           classify(
-              items,
-              query.top(),
-              new CsvPredictions(out, query.remarks(), query.top(), query.probabilities()));
+              items, new CsvPredictions(out, query.remarks(), query.top(), query.probabilities()));
       List<ForecastTotal> first =
           summary.totals().stream().limit(PredictionList.TOTALS_IN_HEADER).toList();
-      return new AnswerHead(
-          Map.of(
-              "Content-Type",
-              ResponseOptions.CSV_TYPE,
-              PredictionList.HEADER,
-              asciiJson(summary.withTotals(first))));
+      return Map.of(
+          "Content-Type",
+          ResponseOptions.CSV_TYPE,
+          PredictionList.HEADER,
+          asciiJson(summary.withTotals(first)));
     }
     try (JsonPredictions json = new JsonPredictions(out, query.pretty())) {
-      json.end(classify(items, query.top(), json));
+      json.end(classify(items, json));
     }
-    return new AnswerHead(Map.of("Content-Type", BodyFormat.JSON_TYPE));
+    return Map.of("Content-Type", BodyFormat.JSON_TYPE);
   }
 
-  private PredictionList classify(Items items, int top, PredictionReceiver receiver)
-      throws IOException {
+  private PredictionList classify(Items items, PredictionReceiver receiver) throws IOException {
     return predictor
         .reading(query.rows())
-        .predictAll(query.model(), items, top, whileConnected(receiver));
+        .predictAll(query.model(), items, query.top(), whileConnected(receiver));
   }
 
   /** Stops the work when the client has disconnected. */
@@ -148,27 +141,5 @@ record PredictionAnswerWriter(
       ascii.append(c > '~' ? String.format("\\u%04x", (int) c) : Character.toString(c));
     }
     return ascii.toString();
-  }
-
-  /** The headers of an answer whose body is complete. Event loop only. */
-  record AnswerHead(Map<String, String> headers) {
-    Future<Void> sendWith(Path body, HttpServerResponse response) {
-      return send(response, () -> response.sendFile(body.toString()));
-    }
-
-    Future<Void> sendWith(byte[] body, HttpServerResponse response) {
-      return send(response, () -> response.end(Buffer.buffer(body)));
-    }
-
-    private Future<Void> send(HttpServerResponse response, Supplier<Future<Void>> body) {
-      headers.forEach(response::putHeader);
-      return body.get()
-          .recover(
-              failure ->
-                  Future.failedFuture(
-                      response.closed()
-                          ? new ClientDisconnectedException("The client closed the connection.")
-                          : failure));
-    }
   }
 }

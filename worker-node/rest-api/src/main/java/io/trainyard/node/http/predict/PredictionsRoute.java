@@ -1,6 +1,7 @@
 package io.trainyard.node.http.predict;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.node.http.ClientDisconnectedException;
 import io.trainyard.node.http.RequestBodyReader;
 import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.RequestExecutors;
@@ -9,11 +10,14 @@ import io.trainyard.node.http.route.SingleItemPredictRoutes;
 import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.service.Predictor;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -66,7 +70,9 @@ public record PredictionsRoute(
             routing.vertx().getOrCreateContext(),
             SingleItemPredictRoutes.TIMEOUT,
             () -> writer.write(json, answer))
-        .compose(head -> head.sendWith(answer.toByteArray(), routing.response()));
+        .compose(
+            headers ->
+                send(routing, headers, http -> http.end(Buffer.buffer(answer.toByteArray()))));
   }
 
   private Future<Void> answerOnDisk(
@@ -79,7 +85,22 @@ public record PredictionsRoute(
           Path file = folder.resolve("answer");
           return body.apply(folder)
               .compose(items -> folders.execute(routing, () -> writer.write(items, file)))
-              .compose(head -> head.sendWith(file, routing.response()));
+              .compose(headers -> send(routing, headers, http -> http.sendFile(file.toString())));
         });
+  }
+
+  private static Future<Void> send(
+      RoutingContext routing,
+      Map<String, String> headers,
+      Function<HttpServerResponse, Future<Void>> body) {
+    HttpServerResponse response = routing.response();
+    headers.forEach(response::putHeader);
+    return body.apply(response)
+        .recover(
+            failure ->
+                Future.failedFuture(
+                    response.closed()
+                        ? new ClientDisconnectedException("The client closed the connection.")
+                        : failure));
   }
 }

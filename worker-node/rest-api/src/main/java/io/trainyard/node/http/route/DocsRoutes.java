@@ -32,15 +32,26 @@ public final class DocsRoutes {
 
   private final Supplier<String> openApi;
   private @Nullable Future<Buffer> written;
+  private final Asset page =
+      new Asset("text/html; charset=utf-8", read(DOCS_FOLDER + "index.html"));
   private final Map<String, Asset> assets = new LinkedHashMap<>();
 
-  private record Asset(String mediaType, Buffer bytes) {}
+  private record Asset(String mediaType, Buffer bytes) {
+    void send(RoutingContext routing) {
+      HttpMetrics.setRoute(routing, Route.DOCS);
+      routing
+          .response()
+          .putHeader("Content-Type", mediaType)
+          .putHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY)
+          .end(bytes);
+    }
+  }
 
   /** Writing the document takes half a second, so it waits for its first request. */
   public DocsRoutes(Supplier<String> openApi) {
     this.openApi = openApi;
     String swagger = WEBJAR + version() + "/";
-    assets.put("/docs", new Asset("text/html; charset=utf-8", read(DOCS_FOLDER + "index.html")));
+
     script("trainyard-docs.js", DOCS_FOLDER);
     script("swagger-ui-bundle.js", swagger);
     assets.put(
@@ -53,18 +64,7 @@ public final class DocsRoutes {
   public void addTo(RouteHandlers handlers, Router router) {
     handlers.onEventLoop(Route.DOCS, this::page).onEventLoop(Route.OPENAPI, this::openApi);
     router.get("/").method(HttpMethod.HEAD).handler(routing -> routing.redirect("docs"));
-    assets.keySet().stream()
-        .filter(path -> !path.equals(Route.DOCS.path()))
-        .forEach(
-            path ->
-                router
-                    .get(path)
-                    .method(HttpMethod.HEAD)
-                    .handler(
-                        routing -> {
-                          HttpMetrics.setRoute(routing, Route.DOCS);
-                          send(routing, path);
-                        }));
+    assets.forEach((path, asset) -> router.get(path).method(HttpMethod.HEAD).handler(asset::send));
   }
 
   /** The page's links are relative, for proxies that add a path, so they break after a slash. */
@@ -72,7 +72,7 @@ public final class DocsRoutes {
     if (routing.normalizedPath().endsWith("/")) {
       routing.redirect("../docs");
     } else {
-      send(routing, "/docs");
+      page.send(routing);
     }
   }
 
@@ -84,19 +84,6 @@ public final class DocsRoutes {
         .onSuccess(
             yaml -> routing.response().putHeader("Content-Type", "application/yaml").end(yaml))
         .onFailure(routing::fail);
-  }
-
-  private void send(RoutingContext routing, String path) {
-    Asset asset = assets.get(path);
-    if (asset == null) {
-      routing.fail(404);
-      return;
-    }
-    routing
-        .response()
-        .putHeader("Content-Type", asset.mediaType())
-        .putHeader("Content-Security-Policy", CONTENT_SECURITY_POLICY)
-        .end(asset.bytes());
   }
 
   private void script(String name, String folder) {

@@ -56,7 +56,10 @@ public record PeopleRoutes(StorageLimit storage, Tokens tokens) {
             request.json(PersonRequest.class, new PersonRequest(null, null)));
   }
 
-  /** Otherwise an admin elsewhere could get the passwords of the services with a new token. */
+  /**
+   * A computer's token reveals the passwords of the services, so only a caller that already has
+   * such a token may create one.
+   */
   private RouteResponse createToken(RouteRequest request) {
     String computer = request.queryParameter("computer").map(Words::printable).orElse(null);
     if (computer != null && !request.admission().caller().lends()) {

@@ -11,10 +11,12 @@ import io.trainyard.node.service.UploadedFile;
 import io.vertx.core.http.HttpServerFileUpload;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,18 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class UploadForm implements BodyFileWriter.PartFiles {
   private static final String NAME = "name";
-  private static final Set<UploadPartName> IDX =
-      EnumSet.of(
-          UploadPartName.TRAIN_IMAGES,
-          UploadPartName.TRAIN_LABELS,
-          UploadPartName.TEST_IMAGES,
-          UploadPartName.TEST_LABELS);
-  private static final Set<UploadPartName> TABLES =
-      EnumSet.of(UploadPartName.TABLE, UploadPartName.TEST_TABLE);
-  private static final Set<UploadPartName> PICTURES =
-      EnumSet.of(UploadPartName.PICTURES, UploadPartName.TEST_PICTURES);
+  private static final Set<Part> IDX =
+      EnumSet.of(Part.TRAIN_IMAGES, Part.TRAIN_LABELS, Part.TEST_IMAGES, Part.TEST_LABELS);
+  private static final Set<Part> TABLES = EnumSet.of(Part.TABLE, Part.TEST_TABLE);
+  private static final Set<Part> PICTURES = EnumSet.of(Part.PICTURES, Part.TEST_PICTURES);
 
-  private final Map<UploadPartName, UploadedFile> files = new EnumMap<>(UploadPartName.class);
+  private final Map<Part, UploadedFile> files = new EnumMap<>(Part.class);
   private final HttpServerRequest request;
   private final Path folder;
 
@@ -46,13 +42,13 @@ final class UploadForm implements BodyFileWriter.PartFiles {
 
   @Override
   public Path fileOf(HttpServerFileUpload part) {
-    UploadPartName kind = UploadPartName.of(part.name()).orElse(null);
+    Part kind = Part.of(part.name()).orElse(null);
     if (kind == null || files.containsKey(kind)) {
       String name = Words.printable(part.name());
       throw TrainyardException.ofField(
           INVALID_REQUEST, name, "The part \"" + name + "\" is unknown or occurs twice.");
     }
-    Path file = folder.resolve(kind.part());
+    Path file = folder.resolve(kind.formName);
     files.put(kind, uploadedFile(file, part.filename()));
     return file;
   }
@@ -75,12 +71,12 @@ final class UploadForm implements BodyFileWriter.PartFiles {
       throw TrainyardException.ofField(
           INVALID_REQUEST, shown, "An import has no field \"" + shown + "\".");
     }
-    rejectOtherParts(EnumSet.of(UploadPartName.EXPORT));
-    UploadedFile export = files.get(UploadPartName.EXPORT);
+    rejectOtherParts(Set.of(Part.EXPORT));
+    UploadedFile export = files.get(Part.EXPORT);
     if (export == null) {
       throw TrainyardException.ofField(
           INVALID_REQUEST,
-          UploadPartName.EXPORT.part(),
+          Part.EXPORT.formName,
           "The part \"export\" with the exported file is missing.");
     }
     return export.path();
@@ -96,43 +92,39 @@ final class UploadForm implements BodyFileWriter.PartFiles {
   }
 
   private Content content() {
-    if (files.containsKey(UploadPartName.TABLE)) {
+    if (files.containsKey(Part.TABLE)) {
       rejectOtherParts(TABLES);
-      return new Content.Csv(
-          requirePart(UploadPartName.TABLE), files.get(UploadPartName.TEST_TABLE));
+      return new Content.Csv(requirePart(Part.TABLE), files.get(Part.TEST_TABLE));
     }
-    if (files.containsKey(UploadPartName.PICTURES)) {
+    if (files.containsKey(Part.PICTURES)) {
       rejectOtherParts(PICTURES);
-      return new Content.Pictures(
-          requirePart(UploadPartName.PICTURES), files.get(UploadPartName.TEST_PICTURES));
+      return new Content.Pictures(requirePart(Part.PICTURES), files.get(Part.TEST_PICTURES));
     }
     rejectOtherParts(IDX);
-    boolean withTest =
-        files.containsKey(UploadPartName.TEST_IMAGES)
-            || files.containsKey(UploadPartName.TEST_LABELS);
+    boolean withTest = files.containsKey(Part.TEST_IMAGES) || files.containsKey(Part.TEST_LABELS);
     return new Content.Idx(
-        requirePart(UploadPartName.TRAIN_IMAGES).path(),
-        requirePart(UploadPartName.TRAIN_LABELS).path(),
-        withTest ? requirePart(UploadPartName.TEST_IMAGES).path() : null,
-        withTest ? requirePart(UploadPartName.TEST_LABELS).path() : null,
-        requirePart(UploadPartName.TRAIN_IMAGES).name());
+        requirePart(Part.TRAIN_IMAGES).path(),
+        requirePart(Part.TRAIN_LABELS).path(),
+        withTest ? requirePart(Part.TEST_IMAGES).path() : null,
+        withTest ? requirePart(Part.TEST_LABELS).path() : null,
+        requirePart(Part.TRAIN_IMAGES).name());
   }
 
-  private void rejectOtherParts(Set<UploadPartName> wanted) {
-    for (UploadPartName given : files.keySet()) {
+  private void rejectOtherParts(Set<Part> wanted) {
+    for (Part given : files.keySet()) {
       if (!wanted.contains(given)) {
         throw TrainyardException.ofField(
             INVALID_REQUEST,
-            given.part(),
-            "The part \"" + given.part() + "\" belongs to another format than the other parts.");
+            given.formName,
+            "The part \"" + given.formName + "\" belongs to another format than the other parts.");
       }
     }
   }
 
-  private UploadedFile requirePart(UploadPartName kind) {
+  private UploadedFile requirePart(Part kind) {
     @Nullable UploadedFile file = files.get(kind);
     if (file == null) {
-      throw missingPart(kind.part());
+      throw missingPart(kind.formName);
     }
     return file;
   }
@@ -152,5 +144,28 @@ final class UploadForm implements BodyFileWriter.PartFiles {
             + "\" is missing. A dataset needs a name and either table (CSV), pictures (zip), or"
             + " trainImages and trainLabels (IDX). An optional test set is testTable, testPictures,"
             + " or testImages and testLabels.");
+  }
+
+  /** The files that a multipart request can contain, with the names of their parts. */
+  private enum Part {
+    TRAIN_IMAGES("trainImages"),
+    TRAIN_LABELS("trainLabels"),
+    TEST_IMAGES("testImages"),
+    TEST_LABELS("testLabels"),
+    TABLE("table"),
+    TEST_TABLE("testTable"),
+    PICTURES("pictures"),
+    TEST_PICTURES("testPictures"),
+    EXPORT("export");
+
+    private final String formName;
+
+    Part(String formName) {
+      this.formName = formName;
+    }
+
+    static Optional<Part> of(String part) {
+      return Arrays.stream(values()).filter(file -> file.formName.equals(part)).findFirst();
+    }
   }
 }
