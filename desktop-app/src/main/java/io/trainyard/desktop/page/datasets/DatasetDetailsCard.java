@@ -66,9 +66,7 @@ final class DatasetDetailsCard extends VBox {
       Label progress = LabelFactory.muted("");
       progress.textProperty().bind(uploading.task().message());
       lines.getChildren().add(progress);
-      buttons
-          .getChildren()
-          .add(Buttons.of(texts.get("datasets.cancel"), () -> viewModel.cancel(uploading)));
+      buttons.getChildren().add(Buttons.of(texts.get("datasets.cancel"), uploading.task()::cancel));
     } else {
       add(List.of(datasetTexts.facts(entry)));
     }
@@ -111,19 +109,15 @@ final class DatasetDetailsCard extends VBox {
   private void addRemoval(
       DatasetView view, String questionKey, String title, String name, String reference) {
     String question = access.naming(Stream.of(view.submittedBy()), texts.get(questionKey, name));
-    Button remove =
-        Buttons.of(
-            Material2AL.DELETE_OUTLINE,
-            title,
-            () -> confirmRemoval(question, title, name, reference));
+    Runnable confirm =
+        () -> {
+          if (ConfirmationDialogs.ask(this, texts, title, question, title)) {
+            viewModel.remove(name, reference);
+          }
+        };
+    Button remove = Buttons.of(Material2AL.DELETE_OUTLINE, title, confirm);
     remove.getStyleClass().add("quiet");
     buttons.getChildren().add(remove);
-  }
-
-  private void confirmRemoval(String question, String title, String name, String reference) {
-    if (ConfirmationDialogs.ask(this, texts, title, question, title)) {
-      viewModel.remove(name, reference);
-    }
   }
 
   private void showFailed(DatasetEntry.Failed failed) {

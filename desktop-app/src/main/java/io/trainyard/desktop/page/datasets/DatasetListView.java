@@ -85,12 +85,9 @@ final class DatasetListView extends VBox {
       line.getChildren().add(owner);
     }
     line.getStyleClass().add("dataset-line");
-    if (on) {
-      line.getStyleClass().add("on");
-    }
-    if (entry instanceof DatasetEntry.Failed failed && failed.classColumns().isEmpty()) {
-      facts.getStyleClass().add("danger-text");
-    }
+    Nodes.mark(line, "on", on);
+    boolean wrong = entry instanceof DatasetEntry.Failed failed && failed.classColumns().isEmpty();
+    Nodes.mark(facts, "danger-text", wrong);
     if (entry instanceof DatasetEntry.Uploading uploading) {
       showProgress(uploading, line, head, facts);
     }
@@ -110,7 +107,7 @@ final class DatasetListView extends VBox {
             Buttons.icon(
                 Material2AL.CLOSE,
                 datasetTexts.texts().get("datasets.cancel"),
-                () -> viewModel.cancel(uploading)));
+                uploading.task()::cancel));
     line.getChildren().add(meter);
   }
 }

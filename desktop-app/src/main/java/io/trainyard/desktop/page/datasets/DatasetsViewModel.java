@@ -11,6 +11,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
+import io.trainyard.desktop.page.datasets.preview.WarningRemedy;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -122,7 +123,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     updateEntries();
   }
 
-  /** What others have not saved yet is never listed, because it is theirs to decide about. */
+  /** Unsaved uploads of other people are never listed, because only their owners can save them. */
   void filter(Person user, boolean onlyOwn) {
     me = user;
     onlyMine = onlyOwn;
@@ -259,7 +260,8 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     task.onEnd(
         () -> {
           watched.set(isSelected(entry));
-          uploadEnded(entry);
+          uploading.remove(entry);
+          updateEntries();
         });
   }
 
@@ -288,9 +290,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
   void uploadAgain(DatasetEntry.Failed entry, String option, String value) {
     NewDataset dataset = entry.dataset();
     if (dataset != null) {
-      Map<String, String> fields = dataset.options().fields();
-      fields.put(option, value);
-      startUpload(dataset.with(UploadOptions.of(fields)));
+      startUpload(dataset.with(WarningRemedy.with(dataset.options(), option, value)));
     }
   }
 
@@ -313,15 +313,6 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     stagedUploads = new UploadList(all);
     updateEntries();
     return new DatasetEntry.Staged(staged);
-  }
-
-  private void uploadEnded(DatasetEntry.Uploading entry) {
-    uploading.remove(entry);
-    updateEntries();
-  }
-
-  void cancel(DatasetEntry.Uploading entry) {
-    entry.task().cancel();
   }
 
   @Override

@@ -180,9 +180,9 @@ final class TrainBar extends VBox {
     reason.setVisible(false);
   }
 
-  private void showAnswer(Optional<TrainingPlan> found) {
+  private void showAnswer(TrainingPlan found) {
     showUnknown("datasets.chosenLater");
-    answer = found.orElse(null);
+    answer = found;
     showPlan();
   }
 

@@ -19,6 +19,7 @@ import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -46,15 +47,12 @@ record TrainingPlan(
           ReasonCode.MIRRORS.name(),
           ReasonCode.DOES_NOT_MIRROR.name());
 
-  /** Asks the master, and blocks. Returns nothing if the master recommends nothing. */
-  static Optional<TrainingPlan> fetch(PageContext context, String dataset) {
+  /** Asks the master, and blocks. */
+  static TrainingPlan fetch(PageContext context, String dataset) {
     TrainyardClient client = context.client();
     DatasetDefaultsView defaults = client.datasets().defaults(dataset);
-    Recommendation best = defaults.recommended();
-    ExpectedTimes times = defaults.expected();
-    if (best == null || times == null) {
-      return Optional.empty();
-    }
+    Recommendation best = Objects.requireNonNull(defaults.recommended());
+    ExpectedTimes times = Objects.requireNonNull(defaults.expected());
     EncoderView weights =
         Encoder.of(best.hyperparameters())
             .map(encoder -> client.encoders().find(encoder.key()))
@@ -64,7 +62,7 @@ record TrainingPlan(
         Stream.ofNullable(defaults.applicable())
             .flatMap(List::stream)
             .anyMatch(way -> way.keys().contains(HyperparameterCatalog.TIME.key()));
-    return Optional.of(new TrainingPlan(context.texts(), best, weights, training, knowsTime));
+    return new TrainingPlan(context.texts(), best, weights, training, knowsTime);
   }
 
   /** The text of the button for Quick or Best; empty if the master offers no such run. */

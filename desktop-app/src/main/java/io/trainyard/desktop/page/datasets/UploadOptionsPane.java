@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -32,17 +33,14 @@ final class UploadOptionsPane extends VBox {
   private final TestSetFileButton testSet;
   private final ToggleButton expand = new ToggleButton();
   private final TextField label = new TextField();
-  private final CheckBox classes = new CheckBox();
-  private final CheckBox number = new CheckBox();
-  private final CheckBox tags = new CheckBox();
-  private final CheckBox boxes = new CheckBox();
-  private final CheckBox merge = new CheckBox();
-  private final CheckBox noHeader = new CheckBox();
+  private final List<CheckBox> labelKinds;
+  private final CheckBox merge;
+  private final CheckBox noHeader;
   private final TextField encoding = new TextField();
   private final TextField size = new TextField();
-  private final CheckBox grey = new CheckBox();
-  private final CheckBox series = new CheckBox();
-  private final CheckBox pictures = new CheckBox();
+  private final CheckBox grey;
+  private final CheckBox series;
+  private final CheckBox pictures;
   private final Map<String, TextField> seriesFields = new LinkedHashMap<>();
   private final VBox fields = new VBox(6);
 
@@ -61,45 +59,36 @@ final class UploadOptionsPane extends VBox {
         .addListener(
             (o, before, open) ->
                 arrow.setIconCode(open ? Material2AL.EXPAND_LESS : Material2AL.EXPAND_MORE));
-    classes.setText(texts.get("datasets.reading.classes"));
-    number.setText(texts.get("datasets.reading.number"));
-    tags.setText(texts.get("datasets.reading.tags"));
-    boxes.setText(texts.get("datasets.reading.boxes"));
-    pictures.setText(texts.get("datasets.reading.pictures"));
+    labelKinds = Stream.of("classes", "number", "tags", "boxes").map(this::option).toList();
+    series = option("series");
+    series.setId("as-series");
+    pictures = option("pictures");
     pictures.setId("as-pictures");
-    exclude(List.of(classes, number, tags, boxes));
+    exclude(labelKinds);
     exclude(List.of(series, pictures));
-    merge.setText(texts.get("datasets.reading.merge"));
-    noHeader.setText(texts.get("datasets.reading.noHeader"));
+    merge = option("merge");
+    noHeader = option("noHeader");
     encoding.setId("encoding");
     size.setId("picture-size");
-    grey.setText(texts.get("datasets.reading.grey"));
-    fields
-        .getChildren()
-        .addAll(
-            label("name", name.field()),
-            name.field(),
-            name.button(),
-            label("label", label),
-            label,
-            classes,
-            number,
-            tags,
-            boxes,
-            merge,
-            noHeader,
-            label("encoding", encoding),
-            encoding,
-            series,
-            seriesOptions(),
-            pictures,
-            label("size", size),
-            size,
-            grey,
-            testSet.node());
+    grey = option("grey");
+    ObservableList<Node> parts = fields.getChildren();
+    parts.addAll(label("name", name.field()), name.field(), name.button());
+    parts.addAll(label("label", label), label);
+    parts.addAll(labelKinds);
+    parts.addAll(merge, noHeader, label("encoding", encoding), encoding);
+    parts.addAll(series, seriesOptions());
+    parts.addAll(pictures, label("size", size), size, grey, testSet.node());
     fields.getStyleClass().add("options-fields");
     Nodes.showWhile(fields, expand.selectedProperty());
     getChildren().addAll(expand, fields);
+  }
+
+  private CheckBox option(String key) {
+    CheckBox box = new CheckBox(texts.get("datasets.reading." + key));
+    box.setUserData(key);
+    box.setWrapText(true);
+    box.setMinHeight(USE_PREF_SIZE);
+    return box;
   }
 
   private static void exclude(List<CheckBox> choices) {
@@ -113,14 +102,7 @@ final class UploadOptionsPane extends VBox {
   }
 
   private Node seriesOptions() {
-    series.setText(texts.get("datasets.reading.series"));
-    series.setId("as-series");
-    Stream.of(classes, number, tags, boxes, merge, noHeader, series, pictures, grey)
-        .forEach(
-            box -> {
-              box.setWrapText(true);
-              box.setMinHeight(CheckBox.USE_PREF_SIZE);
-            });
+
     VBox options = new VBox(6);
     VBox columns = new VBox(6);
     for (String key : List.of("idColumn", "timeColumn", "window", "stride")) {
@@ -165,22 +147,11 @@ final class UploadOptionsPane extends VBox {
     Map<String, String> values = new LinkedHashMap<>();
     if (dataset.content() instanceof Content.Table
         || dataset.content() instanceof Content.Pictures) {
-      putIfPresent(
-          values,
-          "predict",
-          classes.isSelected()
-              ? "classes"
-              : number.isSelected()
-                  ? "number"
-                  : tags.isSelected() ? "tags" : boxes.isSelected() ? "boxes" : "");
+      putSelected(values, "predict", labelKinds);
       putIfPresent(values, "label", label.getText());
       putIfPresent(values, "encoding", encoding.getText());
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
-      if (series.isSelected()) {
-        values.put("as", "series");
-      } else if (pictures.isSelected()) {
-        values.put("as", "pictures");
-      }
+      putSelected(values, "as", List.of(series, pictures));
       boolean table = dataset.content() instanceof Content.Table;
       seriesFields.forEach(
           (key, field) ->
@@ -205,5 +176,13 @@ final class UploadOptionsPane extends VBox {
     if (!value.isBlank()) {
       fields.put(name, value.strip());
     }
+  }
+
+  /** Sets a field to the key of the selected option, if there is one. */
+  private static void putSelected(Map<String, String> fields, String name, List<CheckBox> options) {
+    options.stream()
+        .filter(CheckBox::isSelected)
+        .findFirst()
+        .ifPresent(box -> fields.put(name, (String) box.getUserData()));
   }
 }

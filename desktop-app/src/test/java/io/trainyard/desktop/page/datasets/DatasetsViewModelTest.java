@@ -284,7 +284,7 @@ class DatasetsViewModelTest {
     inWindow(() -> viewModel.upload(List.of(table), dataset -> dataset));
     await().until(() -> calls.asked.contains("stage iris"));
 
-    inWindow(() -> viewModel.cancel((DatasetEntry.Uploading) viewModel.entries().get().get(0)));
+    inWindow(() -> ((DatasetEntry.Uploading) viewModel.entries().get().get(0)).task().cancel());
 
     await().until(() -> viewModel.entries().get().isEmpty());
     assertThat(calls.staged).isEmpty();

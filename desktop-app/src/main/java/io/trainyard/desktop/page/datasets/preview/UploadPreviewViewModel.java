@@ -32,7 +32,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The preview of an upload and the changes that the user makes before saving it. Sends one request
@@ -122,8 +121,7 @@ public final class UploadPreviewViewModel {
 
   /** Shows an upload. If it is the same one as before, the user's input stays. */
   public void show(StagedUpload next) {
-    boolean same = upload.get().filter(old -> old.id().equals(next.id())).isPresent();
-    if (!same) {
+    if (!isShown(next)) {
       name.set(next.name());
       nameTyped = false;
       error.set(Optional.empty());
@@ -318,7 +316,6 @@ public final class UploadPreviewViewModel {
   }
 
   private boolean isShown(StagedUpload now) {
-    @Nullable StagedUpload shown = upload.get().orElse(null);
-    return shown != null && shown.id().equals(now.id());
+    return upload.get().filter(shown -> shown.id().equals(now.id())).isPresent();
   }
 }

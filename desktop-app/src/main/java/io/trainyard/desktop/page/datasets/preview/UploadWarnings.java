@@ -20,12 +20,36 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The warnings of an upload: first those to decide on, each with the button that mends it. */
+/** The warnings of an upload: first those to decide on, each with a button that fixes it. */
 final class UploadWarnings extends VBox {
+  private static final Set<ImportNote> ENCODING_NOTES =
+      Set.of(ImportNote.READ_IN_ENCODING, ImportNote.DAMAGED_LETTERS);
+
+  /** The common encodings. The upload options accept any other name. */
+  private static final List<String> ENCODINGS =
+      List.of(
+          "UTF-8",
+          "windows-1252",
+          "windows-1250",
+          "windows-1251",
+          "windows-1253",
+          "windows-1254",
+          "windows-1255",
+          "windows-1256",
+          "windows-1257",
+          "windows-874",
+          "windows-932",
+          "windows-949",
+          "windows-950",
+          "GB18030",
+          "IBM850",
+          "MacRoman");
+
   private final UploadPreviewViewModel viewModel;
   private final Translations texts;
 
@@ -47,7 +71,7 @@ final class UploadWarnings extends VBox {
   private static boolean isImportant(String sentence, UploadPreview preview) {
     return preview.dataWarnings().stream().anyMatch(warning -> warning.sentence().equals(sentence))
         || WarningRemedy.of(sentence, preview).isPresent()
-        || EncodingChoice.helpsWith(sentence);
+        || isAboutEncoding(sentence);
   }
 
   void show(UploadPreview preview) {
@@ -71,7 +95,7 @@ final class UploadWarnings extends VBox {
     setVisible(!getChildren().isEmpty());
   }
 
-  /** The warnings about the dates of a table, which one question replaces. */
+  /** The warnings about the dates of a table. They are shown as one question instead. */
   private static Stream<DataWarning> rivals(UploadPreview preview) {
     return Stream.of(ImportNote.LOOKS_LIKE_FORECAST, ImportNote.ORDERED_IN_TIME)
         .filter(note -> ForecastChoice.offered(preview).isPresent())
@@ -132,11 +156,30 @@ final class UploadWarnings extends VBox {
     line.getStyleClass().add("note-box");
     Optional<WarningRemedy> remedy = WarningRemedy.of(sentence, preview);
     remedy.ifPresent(offered -> line.getChildren().add(button(offered, preview)));
-    if (EncodingChoice.helpsWith(sentence)) {
-      line.getChildren().add(new EncodingChoice(viewModel, texts));
+    if (isAboutEncoding(sentence)) {
+      line.getChildren().add(encodingMenu());
     }
     (ImportNote.onlyInforms(sentence) ? StatusTone.NEUTRAL : StatusTone.WARNING).applyTo(line);
     return line;
+  }
+
+  private static boolean isAboutEncoding(String warning) {
+    return ImportNote.find(warning)
+        .filter(found -> ENCODING_NOTES.contains(found.note()))
+        .isPresent();
+  }
+
+  /** Lets the user read the upload again in another encoding. */
+  private Node encodingMenu() {
+    MenuButton menu = new MenuButton(texts.get("datasets.otherEncoding"));
+    menu.setId("other-encoding");
+    menu.setMinWidth(USE_PREF_SIZE);
+    menu.disableProperty().bind(viewModel.saving());
+    for (String encoding : ENCODINGS) {
+      String title = texts.get("datasets.encoding." + encoding) + " (" + encoding + ")";
+      menu.getItems().add(Buttons.menuItem(title, () -> viewModel.readAs(encoding)));
+    }
+    return menu;
   }
 
   private Button button(WarningRemedy remedy, UploadPreview preview) {
@@ -144,9 +187,7 @@ final class UploadWarnings extends VBox {
         ForecastChoice.offered(preview).map(new EstimateTexts(texts).verdict()::next).orElse("");
     String title = texts.find(remedy.key(), next).orElseGet(() -> texts.get("datasets.remedy"));
     Button button = Buttons.small(title, () -> apply(remedy, preview));
-    if (!remedy.mends()) {
-      button.getStyleClass().add("quiet");
-    }
+    Nodes.mark(button, "quiet", !remedy.mends());
     button.disableProperty().bind(viewModel.saving());
     return button;
   }

@@ -55,7 +55,7 @@ public record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptio
         .orElse(null);
   }
 
-  static UploadOptions with(UploadOptions options, String field, String value) {
+  public static UploadOptions with(UploadOptions options, String field, String value) {
     Map<String, String> fields = options.fields();
     fields.put(field, value);
     return UploadOptions.of(fields);
