@@ -221,7 +221,9 @@ final class NewSearchForm extends ScrollPane {
       Optional<String> reason = type == null || empty ? Optional.empty() : reasonAgainst(type);
       setDisable(reason.isPresent());
       setText(
-          type == null || empty ? null : name(type) + reason.map(why -> "  ·  " + why).orElse(""));
+          type == null || empty
+              ? null
+              : type.title(texts) + reason.map(why -> "  ·  " + why).orElse(""));
     }
   }
 
@@ -240,10 +242,6 @@ final class NewSearchForm extends ScrollPane {
                     texts.modelNames().of(form.label(), chosen.type(), encoder.key(), false, false))
             .orElse("")
         : chosen.type().label(texts.locale());
-  }
-
-  private String name(ModelOption option) {
-    return option.title(texts);
   }
 
   private Optional<String> error(Optional<Fault> typed, String field) {

@@ -15,7 +15,9 @@ import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -26,7 +28,11 @@ import javafx.scene.layout.VBox;
 /** One search: its progress, its best trial and all trials. */
 final class SearchDetailsView extends VBox {
   private final Clock clock;
-  private final SearchProgressCard progress;
+  private final KeyFigureLabel trialCount;
+  private final KeyFigureLabel epochs;
+  private final KeyFigureLabel time;
+  private final ProgressMeter meter = new ProgressMeter();
+  private final Label reason = LabelFactory.wrapped("", "caption");
   private final BestTrialCard best;
   private final TrialsCard trials;
   private final Translations texts;
@@ -35,9 +41,15 @@ final class SearchDetailsView extends VBox {
 
   SearchDetailsView(PageContext context) {
     this.clock = context.clock();
-    this.progress = new SearchProgressCard(context.texts());
+    this.texts = context.texts();
+    this.trialCount = new KeyFigureLabel(texts.get("search.trials"));
+    this.epochs = new KeyFigureLabel(texts.get("search.epochsTrained"));
+    this.time = new KeyFigureLabel(texts.get("search.time"));
     this.best = new BestTrialCard(context);
     this.trials = new TrialsCard(context);
+    meter.setAccessibleText(texts.get("search.progress"));
+    HBox figures = new HBox(trialCount, LabelFactory.spacer(), epochs, LabelFactory.spacer(), time);
+    TitledCard progress = new TitledCard(texts.get("search.progress"), figures, meter, reason);
     HBox top = new HBox(16, progress, best);
     for (Region card : new Region[] {progress, best}) {
       HBox.setHgrow(card, Priority.ALWAYS);
@@ -47,7 +59,6 @@ final class SearchDetailsView extends VBox {
     top.setMinHeight(Region.USE_PREF_SIZE);
     VBox.setVgrow(trials, Priority.ALWAYS);
     getStyleClass().add("page");
-    texts = context.texts();
     Button open =
         Buttons.of(texts.get("search.openAdvised"), () -> context.navigation().openRun(useRunId));
 
@@ -65,57 +76,32 @@ final class SearchDetailsView extends VBox {
     showProgress(search);
   }
 
-  /** Shows the time, which changes without an answer of the cluster. */
+  /** Call it regularly, because the elapsed time changes without an answer of the cluster. */
   void showProgress(SearchView search) {
-    progress.show(search, clock.instant());
+    long running =
+        search.trials().stream()
+            .filter(
+                trial -> trial.state() == RunState.RUNNING || trial.state() == RunState.STARTING)
+            .count();
+    trialCount.show(
+        texts.get("search.doneOfAll", search.endedTrials(), search.runs()),
+        running == 0 ? texts.get("search.trials") : texts.get("search.trialsRunning", running));
+    epochs.show(texts.formats().integer(search.epochsTrained()));
+    Instant end = Objects.requireNonNullElseGet(search.endedAt(), clock::instant);
+    time.show(
+        texts.formats().duration(Duration.between(search.submittedAt(), end)), timeCaption(search));
+    boolean finished = search.state() == SearchState.FINISHED;
+    meter.show(finished ? 1 : (double) search.endedTrials() / Math.max(1, search.runs()));
+    reason.setText(ReasonTexts.of(texts, search));
   }
 
-  /** How far a search is. */
-  private static final class SearchProgressCard extends TitledCard {
-    private final Translations texts;
-    private final KeyFigureLabel trials;
-    private final KeyFigureLabel epochs;
-    private final KeyFigureLabel time;
-    private final ProgressMeter meter = new ProgressMeter();
-    private final Label reason = LabelFactory.wrapped("", "caption");
-
-    SearchProgressCard(Translations texts) {
-      super(texts.get("search.progress"));
-      this.texts = texts;
-      trials = new KeyFigureLabel(texts.get("search.trials"));
-      epochs = new KeyFigureLabel(texts.get("search.epochsTrained"));
-      time = new KeyFigureLabel(texts.get("search.time"));
-      meter.setAccessibleText(texts.get("search.progress"));
-      HBox figures = new HBox(trials, LabelFactory.spacer(), epochs, LabelFactory.spacer(), time);
-      getChildren().addAll(figures, meter, reason);
-    }
-
-    void show(SearchView search, Instant now) {
-      long running = runningTrials(search);
-      trials.show(
-          texts.get("search.doneOfAll", search.endedTrials(), search.runs()),
-          running == 0 ? texts.get("search.trials") : texts.get("search.trialsRunning", running));
-      epochs.show(texts.formats().integer(search.epochsTrained()));
-      SearchTexts searchTexts = new SearchTexts(texts);
-      Integer minutes = search.minutes();
-      time.show(
-          searchTexts.time(search, now),
-          searchTexts
-              .timeLeft(search)
-              .map(left -> texts.get("search.timeLeft", left))
-              .orElse(
-                  minutes == null
-                      ? texts.get("search.time")
-                      : texts.get("search.timeOf", minutes)));
-      boolean finished = search.state() == SearchState.FINISHED;
-      meter.show(finished ? 1 : (double) search.endedTrials() / Math.max(1, search.runs()));
-      reason.setText(ReasonTexts.of(searchTexts.texts(), search));
-    }
-
-    private static long runningTrials(SearchView search) {
-      return search.trials().stream()
-          .filter(trial -> trial.state() == RunState.RUNNING || trial.state() == RunState.STARTING)
-          .count();
-    }
+  /** The estimated time left if it is known, or else the time limit. */
+  private String timeCaption(SearchView search) {
+    Integer minutes = search.minutes();
+    return search
+        .timeLeft()
+        .filter(left -> left.toSeconds() > 0)
+        .map(left -> texts.get("search.timeLeft", texts.formats().duration(left)))
+        .orElse(minutes == null ? texts.get("search.time") : texts.get("search.timeOf", minutes));
   }
 }

@@ -12,6 +12,7 @@ import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -30,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class SearchPage extends Page {
   private static final int UPDATES_PER_REFRESH = 2;
 
-  private final SearchTexts searchTexts;
   private final SearchViewModel viewModel;
   private final NewSearchForm form;
   private final SearchDetailsView details;
@@ -56,7 +56,6 @@ public final class SearchPage extends Page {
     super(PageName.SEARCH, context);
     setContent(node);
 
-    this.searchTexts = new SearchTexts(texts);
     this.viewModel = new SearchViewModel(api, context.tasks(), context.notifications()::failed);
     this.form = new NewSearchForm(context, api, viewModel::open);
     this.details = new SearchDetailsView(context);
@@ -124,8 +123,7 @@ public final class SearchPage extends Page {
       return;
     }
     setTitle(SearchTexts.name(now));
-    RowColumns.State shown = searchTexts.state(now);
-    state.show(shown.tone(), shown.word());
+    state.show(StatusTone.of(now.state()), texts.of("search.state.", now.state()));
     notes.setText(ReasonTexts.notes(texts, now.choice()));
     submittedBy = now.submittedBy();
     owner.setText(context.access().byline(submittedBy));

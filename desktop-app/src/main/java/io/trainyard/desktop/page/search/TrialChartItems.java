@@ -11,6 +11,7 @@ import io.trainyard.desktop.chart.items.ChartItems;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.chart.items.ItemValues;
 import io.trainyard.desktop.text.ScoreTexts;
+import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,24 +78,17 @@ final class TrialChartItems {
   private Item item(TrialView trial, int index, List<ItemValues> settings) {
     List<Double> values = new ArrayList<>();
     List<Reading> readings = new ArrayList<>();
-    for (ItemValues setting : settings) {
-      values.add(setting.values().get(index));
-    }
+    settings.forEach(setting -> values.add(setting.values().get(index)));
     for (String key : keys) {
-      readings.add(
-          new Reading(
-              searchTexts.hyperparameter(key), searchTexts.value(trial.settings().get(key)), null));
+      String value = searchTexts.value(trial.settings().get(key));
+      readings.add(new Reading(searchTexts.hyperparameter(key), value, null));
     }
     values.add(score(trial));
-    readings.add(
-        new Reading(
-            scores.get("validation"), scores.value(scores.ofTrial(trial.validationScore())), null));
-    readings.add(
-        new Reading(
-            searchTexts.texts().get("search.column.epochs"),
-            searchTexts.texts().formats().integer(trial.epochs()),
-            null));
-    return new Item(
-        trial.runId(), searchTexts.texts().get("search.trial", trial.number()), values, readings);
+    String score = scores.value(scores.ofTrial(trial.validationScore()));
+    readings.add(new Reading(scores.get("validation"), score, null));
+    Translations texts = searchTexts.texts();
+    String epochs = texts.formats().integer(trial.epochs());
+    readings.add(new Reading(texts.get("search.column.epochs"), epochs, null));
+    return new Item(trial.runId(), texts.get("search.trial", trial.number()), values, readings);
   }
 }

@@ -1,18 +1,28 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.StatePill;
+import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TableColumns;
-import io.trainyard.desktop.page.search.LiveRows.Row;
+import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import javafx.beans.property.ObjectProperty;
 import javafx.collections.transformation.SortedList;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableColumn.SortType;
 import javafx.scene.control.TableRow;
@@ -20,10 +30,12 @@ import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
+import org.jspecify.annotations.Nullable;
 
 /** The trials of one search with their settings and results, the best first. */
-final class TrialsTable extends TableView<Row<TrialView>> {
+final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
   private static final double REASON_WIDTH = 350;
+  private static final double MIN_REASON_WIDTH = 80;
 
   private final Translations texts;
   private final SearchTexts searchTexts;
@@ -37,7 +49,7 @@ final class TrialsTable extends TableView<Row<TrialView>> {
     this.texts = texts;
     this.searchTexts = new SearchTexts(texts);
     this.scores = ScoreTexts.usual(texts);
-    SortedList<Row<TrialView>> sorted = new SortedList<>(rows.all());
+    SortedList<ObjectProperty<TrialView>> sorted = new SortedList<>(rows.all());
     sorted.comparatorProperty().bind(comparatorProperty());
     setItems(sorted);
     setId("trials-table");
@@ -47,7 +59,7 @@ final class TrialsTable extends TableView<Row<TrialView>> {
     addEventHandler(
         KeyEvent.KEY_PRESSED,
         event -> {
-          Row<TrialView> selected = getSelectionModel().getSelectedItem();
+          ObjectProperty<TrialView> selected = getSelectionModel().getSelectedItem();
           if (event.getCode() == KeyCode.ENTER && selected != null) {
             event.consume();
             open.accept(selected.get().runId());
@@ -55,8 +67,8 @@ final class TrialsTable extends TableView<Row<TrialView>> {
         });
   }
 
-  private static TableRow<Row<TrialView>> row(Consumer<String> open) {
-    TableRow<Row<TrialView>> row = new TableRow<>();
+  private static TableRow<ObjectProperty<TrialView>> row(Consumer<String> open) {
+    TableRow<ObjectProperty<TrialView>> row = new TableRow<>();
     row.setOnMouseClicked(
         event -> {
           if (event.getButton() == MouseButton.PRIMARY && !row.isEmpty()) {
@@ -80,50 +92,112 @@ final class TrialsTable extends TableView<Row<TrialView>> {
   }
 
   private void createColumns() {
-    TableColumn<Row<TrialView>, TrialView> score =
-        RowColumns.score(scores, 172, trial -> scores.ofTrial(trial.validationScore()));
-    // Among equally good trials, those with more epochs are surer, and the search prefers them.
+    Column score =
+        number(scores.get("validation"), 172, trial -> 0, trial -> scores.value(score(trial)));
+    // Ties go to the trial with more epochs, whose score is more reliable. The search does the
+    // same.
     score.setComparator(
-        score
-            .getComparator()
+        Comparator.comparing(this::score, Score.BEST_FIRST.reversed())
             .thenComparingInt(TrialView::epochs)
             .thenComparing(TrialView::number, Comparator.reverseOrder()));
     score.setSortType(SortType.DESCENDING);
-    getColumns()
-        .setAll(
-            List.of(
-                RowColumns.number(
-                    texts.get("search.column.trial"),
-                    56,
-                    TrialView::number,
-                    trial -> Integer.toString(trial.number())),
-                RowColumns.state(texts.get("search.column.state"), 112, searchTexts::state),
-                score));
+    Column number =
+        number(
+            texts.get("search.column.trial"),
+            56,
+            TrialView::number,
+            trial -> Integer.toString(trial.number()));
+    getColumns().setAll(List.of(number, state(), score));
     keys.forEach(key -> getColumns().add(setting(key)));
-    getColumns()
-        .add(
-            RowColumns.number(
-                texts.get("search.column.epochs"),
-                76,
-                TrialView::epochs,
-                trial -> texts.formats().integer(trial.epochs())));
-    TableColumn<Row<TrialView>, TrialView> reason =
-        RowColumns.text(
-            texts.get("search.column.reason"),
-            REASON_WIDTH,
-            trial -> ReasonTexts.of(texts, trial),
-            "muted");
+    Function<TrialView, String> epochs = trial -> texts.formats().integer(trial.epochs());
+    getColumns().add(number(texts.get("search.column.epochs"), 76, TrialView::epochs, epochs));
+    Column reason = reason();
     getColumns().add(reason);
     TableColumns.fillWidth(this, reason, REASON_WIDTH);
     getSortOrder().setAll(List.of(score));
   }
 
-  private TableColumn<Row<TrialView>, TrialView> setting(String key) {
-    return RowColumns.number(
+  private @Nullable Score score(TrialView trial) {
+    return scores.ofTrial(trial.validationScore());
+  }
+
+  private Column state() {
+    Function<TrialView, String> word =
+        trial -> new RunTexts(texts).state(DisplayedState.of(trial.state(), trial.codedReason()));
+    Column column =
+        new Column(
+            texts.get("search.column.state"),
+            112,
+            (cell, trial) -> {
+              StatePill pill = new StatePill(StatusTone.of(trial.state()), word.apply(trial));
+              pill.explain(ReasonTexts.of(texts, trial));
+              cell.setGraphic(pill);
+            });
+    column.setComparator(Comparator.comparing(word));
+    return column;
+  }
+
+  private Column reason() {
+    Function<TrialView, String> text = trial -> ReasonTexts.of(texts, trial);
+    String title = texts.get("search.column.reason");
+    Column column =
+        new Column(title, REASON_WIDTH, (cell, trial) -> cell.setText(text.apply(trial)), "muted");
+    column.setMinWidth(MIN_REASON_WIDTH);
+    column.setComparator(Comparator.comparing(text, String.CASE_INSENSITIVE_ORDER));
+    return column;
+  }
+
+  /** Values that are not numbers sort below all numbers. */
+  private Column setting(String key) {
+    return number(
         searchTexts.hyperparameter(key),
         98,
         trial ->
-            trial.settings().get(key) instanceof Number number ? number.doubleValue() : Double.NaN,
+            trial.settings().get(key) instanceof Number number
+                ? number.doubleValue()
+                : Double.NEGATIVE_INFINITY,
         trial -> searchTexts.value(trial.settings().get(key)));
+  }
+
+  /** Sorts by the numbers, and then by the texts. */
+  private static Column number(
+      String title,
+      double width,
+      ToDoubleFunction<TrialView> value,
+      Function<TrialView, String> text) {
+    Column column =
+        new Column(title, width, (cell, trial) -> cell.setText(text.apply(trial)), "number");
+    column.getStyleClass().add("right");
+    column.setComparator(Comparator.comparingDouble(value).thenComparing(text));
+    return column;
+  }
+
+  private static final class Column extends TableColumn<ObjectProperty<TrialView>, TrialView> {
+    Column(String title, double width, BiConsumer<Labeled, TrialView> show, String... styles) {
+      super(title);
+      setPrefWidth(width);
+      setMinWidth(width);
+      setCellValueFactory(CellDataFeatures::getValue);
+      setCellFactory(column -> new TrialCell(show, styles));
+    }
+  }
+
+  private static final class TrialCell extends TableCell<ObjectProperty<TrialView>, TrialView> {
+    private final BiConsumer<Labeled, TrialView> show;
+
+    TrialCell(BiConsumer<Labeled, TrialView> show, String... styles) {
+      this.show = show;
+      getStyleClass().addAll(styles);
+    }
+
+    @Override
+    protected void updateItem(@Nullable TrialView trial, boolean empty) {
+      super.updateItem(trial, empty);
+      setText(null);
+      setGraphic(null);
+      if (trial != null && !empty) {
+        show.accept(this, trial);
+      }
+    }
   }
 }

@@ -6,10 +6,11 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.ErrorMark;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
 import javafx.collections.ListChangeListener;
-import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -24,6 +25,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 /** The hyperparameters that a new search varies, and a button that adds one. */
 final class VariedHyperparameterRows extends VBox {
   private final NewSearchViewModel form;
+  private final Translations texts;
   private final SearchTexts searchTexts;
   private final VBox rows = new VBox(10);
   private final Label error = LabelFactory.optional("field-hint", "wrong");
@@ -33,10 +35,11 @@ final class VariedHyperparameterRows extends VBox {
     super(10);
     this.form = form;
     this.searchTexts = searchTexts;
-    add = new MenuButton(searchTexts.texts().get("search.addRow"), new FontIcon(Material2AL.ADD));
+    this.texts = searchTexts.texts();
+    add = new MenuButton(texts.get("search.addRow"), new FontIcon(Material2AL.ADD));
     add.setId("add-hyperparameter");
-    Label title = LabelFactory.of(searchTexts.texts().get("search.vary"), "card-title");
-    Label hint = LabelFactory.wrapped(searchTexts.texts().get("search.vary.hint"), "field-hint");
+    Label title = LabelFactory.of(texts.get("search.vary"), "card-title");
+    Label hint = LabelFactory.wrapped(texts.get("search.vary.hint"), "field-hint");
     getChildren().addAll(title, hint, rows, error, add);
     form.varied().addListener((ListChangeListener<VariedHyperparameter>) change -> rowsChanged());
     rowsChanged();
@@ -44,26 +47,22 @@ final class VariedHyperparameterRows extends VBox {
 
   /** Keeps the rows that are still there, so that they keep the focus. */
   private void rowsChanged() {
-    rows.getChildren().removeIf(line -> !form.varied().contains(((RowView) line).row()));
+    rows.getChildren().removeIf(line -> !form.varied().contains(((RowView) line).row));
     for (VariedHyperparameter row :
         form.varied().subList(rows.getChildren().size(), form.varied().size())) {
-      rows.getChildren().add(new RowView(row, searchTexts, () -> form.varied().remove(row)));
+      rows.getChildren().add(new RowView(row));
     }
-    // The form hears of the change first, when a new row does not exist yet.
+    // The form's own listener has run already, before the new row existed.
     refresh();
   }
 
   private Optional<String> faultOf(String key) {
-    return form.errorOf(key)
-        .or(() -> form.warningOf(key).map(fault -> fault.text(searchTexts.texts())));
+    return form.errorOf(key).or(() -> form.warningOf(key).map(fault -> fault.text(texts)));
   }
 
   /** Updates the offered hyperparameters, the errors and the warnings. */
   void refresh() {
-    for (Node line : rows.getChildren()) {
-      RowView row = (RowView) line;
-      row.show(form.free(), faultOf(row.row().key()));
-    }
+    rows.getChildren().forEach(line -> ((RowView) line).update());
     error.setText(form.errorOf(NewSearchViewModel.SPACE).orElse(""));
     add.getItems().setAll(form.free().stream().map(this::item).toList());
     add.setDisable(form.free().isEmpty());
@@ -74,21 +73,19 @@ final class VariedHyperparameterRows extends VBox {
   }
 
   /** One line of the form: a hyperparameter, the values to try, and a button that removes it. */
-  private static final class RowView extends VBox {
+  private final class RowView extends VBox {
     private static final double NAME_WIDTH = 180;
 
     private final VariedHyperparameter row;
-    private final SearchTexts searchTexts;
     private final ComboBox<HyperparameterDefinition<?>> choice = new ComboBox<>();
     private final TextField values = new TextField();
     private final Label note = LabelFactory.wrapped("", "field-hint");
 
-    RowView(VariedHyperparameter row, SearchTexts searchTexts, Runnable remove) {
+    RowView(VariedHyperparameter row) {
       super(4);
       this.row = row;
-      this.searchTexts = searchTexts;
       choice.setConverter(new ChoiceNames<>(searchTexts::label));
-      choice.setAccessibleText(searchTexts.texts().get("search.hyperparameter"));
+      choice.setAccessibleText(texts.get("search.hyperparameter"));
       choice.setMinWidth(NAME_WIDTH);
       choice.setPrefWidth(NAME_WIDTH);
       choice.getItems().setAll(List.of(row.hyperparameter().get()));
@@ -96,35 +93,22 @@ final class VariedHyperparameterRows extends VBox {
       values.textProperty().bindBidirectional(row.values());
       values.getStyleClass().add("mono");
       HBox.setHgrow(values, Priority.ALWAYS);
-      getChildren()
-          .addAll(
-              LabelFactory.line(
-                  8,
-                  choice,
-                  values,
-                  Buttons.icon(
-                      Material2AL.CLOSE, searchTexts.texts().get("search.removeRow"), remove)),
-              note);
+      Button remove =
+          Buttons.icon(
+              Material2AL.CLOSE, texts.get("search.removeRow"), () -> form.varied().remove(row));
+      getChildren().addAll(LabelFactory.line(8, choice, values, remove), note);
     }
 
-    VariedHyperparameter row() {
-      return row;
-    }
-
-    /**
-     * Updates the offered hyperparameters and the note.
-     *
-     * @param free those that no other row varies
-     * @param error what is wrong with the values
-     */
-    void show(List<HyperparameterDefinition<?>> free, Optional<String> error) {
+    /** Updates the offered hyperparameters and the note. */
+    void update() {
+      List<HyperparameterDefinition<?>> free = form.free();
       HyperparameterDefinition<?> own = row.hyperparameter().get();
       offer(
           HyperparameterCatalog.all().stream()
               .filter(known -> known == own || free.contains(known))
               .toList());
-      values.setAccessibleText(searchTexts.texts().get("search.valuesOf", searchTexts.label(own)));
-      ErrorMark.show(values, note, error, own.help(searchTexts.texts().locale()));
+      values.setAccessibleText(texts.get("search.valuesOf", searchTexts.label(own)));
+      ErrorMark.show(values, note, faultOf(row.key()), own.help(texts.locale()));
     }
 
     /** Adds and removes single items, because replacing all would clear the choice for a moment. */

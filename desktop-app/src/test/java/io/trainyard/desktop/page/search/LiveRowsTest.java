@@ -2,8 +2,8 @@ package io.trainyard.desktop.page.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.page.search.LiveRows.Row;
 import java.util.List;
+import javafx.beans.property.ObjectProperty;
 import org.junit.jupiter.api.Test;
 
 class LiveRowsTest {
@@ -12,11 +12,11 @@ class LiveRowsTest {
   @Test
   void keepsTheRowsOfObjectsThatStay() {
     rows.show(List.of("b1", "c1", "d1"));
-    Row<String> c = rows.all().get(1);
+    ObjectProperty<String> c = rows.all().get(1);
 
     rows.show(List.of("a1", "c2", "d1", "e1"));
 
-    assertThat(rows.all()).extracting(Row::get).containsExactly("a1", "c2", "d1", "e1");
+    assertThat(rows.all()).extracting(ObjectProperty::get).containsExactly("a1", "c2", "d1", "e1");
     assertThat(rows.all().get(1)).isSameAs(c);
   }
 }
