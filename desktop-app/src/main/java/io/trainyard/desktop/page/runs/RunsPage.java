@@ -4,6 +4,7 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -80,7 +81,7 @@ public final class RunsPage extends Page {
   public record SavedView(String groupedBy, boolean charts) {}
 
   public RunsPage(PageContext context) {
-    this(context, RunCurves.fromMaster(context));
+    this(context, runId -> context.client().runs().metrics(runId, RunCurves.POINTS));
   }
 
   /** Takes another source of curves, which background threads call. */
@@ -90,8 +91,8 @@ public final class RunsPage extends Page {
 
     this.rows = new RunRows(() -> context.snapshot().datasets());
     ChartedRuns charted = new ChartedRuns();
-    RunCurves curves =
-        new RunCurves(metrics, RunCurves.ofScripts(context), context.tasks(), context.clock());
+    Function<String, RunSeries> series = id -> context.client().runs().series(id, RunCurves.POINTS);
+    RunCurves curves = new RunCurves(metrics, series, context.tasks(), context.clock());
     this.table =
         new RunsTable(
             texts.get("models.title"),
@@ -100,18 +101,13 @@ public final class RunsPage extends Page {
     this.tablePreferences = new RunsTablePreferences(context.preferences(), table);
     RunSettings settings = new RunSettings(texts, () -> context.snapshot().datasets());
     this.content =
-        new TableWithCharts(
-            texts,
-            table,
-            new ListedRunsCharts(context, settings, curves, charted),
-            charted,
-            rows::matching,
-            this::saveView);
+        new TableWithCharts(context, table, rows, settings, curves, charted, this::saveView);
     this.commands = new RunCommandExecutor(context);
     this.menu = new RunCommandMenu(texts, commands, this::open, () -> node.getScene().getWindow());
     this.filters = new RunFilterBar(texts, context::snapshot, this::filter);
     this.grouping = new RunGroupingMenu(texts, settings, rows::runs, this::group);
-    this.noRunsPanel = noRunsPanel();
+    this.noRunsPanel =
+        new EmptyStatePanel(Material2MZ.NOTES, texts.get("runs.none"), texts.get("runs.noneHint"));
     this.noMatchPanel = noMatchPanel();
     this.compare =
         new DisabledReason(
@@ -265,26 +261,18 @@ public final class RunsPage extends Page {
   private void rowsChanged() {
     int all = rows.runs().size();
     int matching = rows.matching().size();
-    count.setText(all == matching ? all(all) : texts.get("runs.count", all, matching));
+    // No number is shown while the runs are not known yet.
+    String total = all == 0 ? "" : texts.formats().integer(all);
+    count.setText(all == matching ? total : texts.get("runs.count", all, matching));
     table.setPlaceholder(rows.runs().isEmpty() ? noRunsPanel : noMatchPanel);
     selectionChanged();
     content.update();
-  }
-
-  /** Returns no number while the runs are not known yet. */
-  private String all(int runs) {
-    return runs == 0 ? "" : texts.formats().integer(runs);
   }
 
   private void saveView() {
     context
         .preferences()
         .remember(VIEW, new SavedView(grouping.chosen().id(), content.areChartsShown()));
-  }
-
-  private Node noRunsPanel() {
-    return new EmptyStatePanel(
-        Material2MZ.NOTES, texts.get("runs.none"), texts.get("runs.noneHint"));
   }
 
   private Node noMatchPanel() {
@@ -302,7 +290,7 @@ public final class RunsPage extends Page {
   private void show(ClusterSnapshot snapshot) {
     boolean wasShort = rows.runs().size() <= LONG_LIST;
     Nodes.setShown(mine, snapshot.hasPeople());
-    table.showOwners(snapshot.hasPeople());
+    table.column(RunsTableColumns.OWNER).setVisible(snapshot.hasPeople());
     rows.show(mine.isSelected() ? snapshot.ownRuns() : snapshot.runs(), snapshot.searches());
     tools.setSelected(tools.isSelected() || (wasShort && rows.runs().size() > LONG_LIST));
     rowsChanged();

@@ -2,7 +2,9 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.desktop.control.TableColumns;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.collections.ListChangeListener;
@@ -19,11 +21,23 @@ import javafx.scene.input.MouseButton;
 final class RunsTable extends TableView<RunRow> {
   private static final double ROW_HEIGHT = 40;
 
-  private final FittingColumns fitting;
+  /** The ids of the columns that are hidden if the table is too narrow, in this order. */
+  private static final List<String> DISPENSABLE =
+      List.of("rate", "lossCurve", "took", "model", "progress", "labels", "submitted");
+
+  private static final double SCROLL_BAR = 16;
+
+  /** The columns that are shown whenever there is room. */
+  private final Set<String> automatic = new HashSet<>();
+
+  private final Set<String> wanted = new HashSet<>();
 
   RunsTable(String title, RunRows rows, List<TableColumn<RunRow, ?>> columns) {
     getColumns().setAll(columns);
-    fitting = new FittingColumns(this);
+    widthProperty().addListener((o, before, now) -> fit());
+    columns.stream()
+        .filter(column -> !DISPENSABLE.contains(column.getId()))
+        .forEach(column -> column.visibleProperty().addListener((o, before, now) -> fit()));
     setId("runs-table");
     setFixedCellSize(ROW_HEIGHT);
     getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
@@ -33,12 +47,15 @@ final class RunsTable extends TableView<RunRow> {
     setSortPolicy(view -> true);
     comparatorProperty().addListener(changed -> rows.sortBy(order()));
     rows.sortBy(order());
-    columns.stream()
-        .filter(column -> column.getId().equals(RunsTableColumns.NAME))
-        .forEach(name -> TableColumns.fillWidth(this, name, RunsTableColumns.NAME_WIDTH));
-    columns.stream()
-        .filter(column -> column.getId().equals(RunsTableColumns.SCORE))
-        .forEach(score -> TableColumns.sortBestFirst(this, score));
+    TableColumns.fillWidth(this, column(RunsTableColumns.NAME), RunsTableColumns.NAME_WIDTH);
+    TableColumns.sortBestFirst(this, column(RunsTableColumns.SCORE));
+  }
+
+  TableColumn<RunRow, ?> column(String id) {
+    return getColumns().stream()
+        .filter(column -> column.getId().equals(id))
+        .findAny()
+        .orElseThrow();
   }
 
   private RunRowOrder order() {
@@ -54,16 +71,39 @@ final class RunsTable extends TableView<RunRow> {
             .orElse(null));
   }
 
-  void showOwners(boolean shown) {
-    getColumns().stream().filter(RunsTable::isOwner).forEach(column -> column.setVisible(shown));
+  /** The ids of the columns about which the user has decided. */
+  Set<String> wanted() {
+    return wanted;
   }
 
-  private static boolean isOwner(TableColumn<RunRow, ?> column) {
-    return column.getId().equals(RunsTableColumns.OWNER);
+  /** Whether the column is hidden for another reason than a lack of space. */
+  boolean isHidden(TableColumn<RunRow, ?> column) {
+    return !column.isVisible() && !automatic.contains(column.getId());
   }
 
-  FittingColumns fitting() {
-    return fitting;
+  /** Hides the least important columns that do not fit, unless the user has asked for them. */
+  private void fit() {
+    if (getWidth() == 0) {
+      return;
+    }
+    List<TableColumn<RunRow, ?>> shown =
+        getColumns().stream().filter(column -> !isHidden(column)).toList();
+    double excess = shown.stream().mapToDouble(RunsTable::width).sum() + SCROLL_BAR - getWidth();
+    for (String id : DISPENSABLE) {
+      for (TableColumn<RunRow, ?> column : shown) {
+        if (column.getId().equals(id) && !wanted.contains(id)) {
+          automatic.add(id);
+          column.setVisible(excess <= 0);
+          excess -= width(column);
+        }
+      }
+    }
+  }
+
+  private static double width(TableColumn<RunRow, ?> column) {
+    return column.getId().equals(RunsTableColumns.NAME)
+        ? RunsTableColumns.NAME_WIDTH
+        : column.getWidth();
   }
 
   /** The rows that the user has selected, not those that are checked. */
@@ -97,14 +137,17 @@ final class RunsTable extends TableView<RunRow> {
   /** An item for each column with a title, which shows or hides it. */
   List<MenuItem> columnItems(Runnable onChange) {
     return getColumns().stream()
-        .filter(column -> !column.getText().isEmpty() && !isOwner(column))
+        .filter(column -> !column.getText().isEmpty())
+        .filter(column -> !column.getId().equals(RunsTableColumns.OWNER))
         .map(
             column -> {
               CheckMenuItem item = new CheckMenuItem(column.getText());
               item.selectedProperty().bindBidirectional(column.visibleProperty());
               item.setOnAction(
                   event -> {
-                    fitting.chosen(column);
+                    automatic.remove(column.getId());
+                    wanted.add(column.getId());
+                    fit();
                     onChange.run();
                   });
               return (MenuItem) item;

@@ -89,7 +89,7 @@ final class RunsTableColumns {
             100,
             run -> String.join(", ", labels.getOrDefault(run.runId(), List.of())),
             ""));
-    columns.add(hidden(testLoss()));
+    columns.add(hidden(optional("loss", 82, RunsTableColumns::testLoss, formats::loss)));
     columns.add(
         setting("rate", 106, Hyperparameters::learningRate, rate -> formats.shortest(rate)));
     columns.add(hidden(setting("batch", 66, Hyperparameters::batchSize, String::valueOf)));
@@ -99,7 +99,8 @@ final class RunsTableColumns {
     columns.add(hidden(common("tags", 120, run -> String.join(", ", run.tags()), "muted")));
     columns.add(hidden(common("notes", 180, run -> orDash(run.notes()), "muted")));
     columns.add(hidden(text("why", 220, this::reason, "muted")));
-    columns.add(hidden(whole("priority", 76, RunView::priority)));
+    columns.add(
+        hidden(optional("priority", 76, run -> Optional.of(run.priority()), String::valueOf)));
     columns.add(
         number(
             "submitted",
@@ -221,38 +222,24 @@ final class RunsTableColumns {
     return column;
   }
 
-  private TableColumn<RunRow, RunEntry> whole(
-      String id, double width, Function<RunView, ? extends Number> value) {
-    return number(
-        id,
-        width,
-        entry -> value.apply(entry.run()).doubleValue(),
-        entry -> value.apply(entry.run()).toString());
-  }
-
   private <T extends Number> TableColumn<RunRow, RunEntry> setting(
       String id, double width, Function<Hyperparameters, T> value, Function<T, String> format) {
-    Function<RunEntry, Optional<T>> given =
-        entry -> entry.run().asTraining().map(TrainingWork::hyperparameters).map(value);
+    return optional(
+        id, width, run -> run.asTraining().map(TrainingWork::hyperparameters).map(value), format);
+  }
+
+  /** A number that some runs may lack. Those runs sort below all others. */
+  private <T extends Number> TableColumn<RunRow, RunEntry> optional(
+      String id, double width, Function<RunView, Optional<T>> value, Function<T, String> format) {
     return number(
         id,
         width,
-        entry -> given.apply(entry).map(Number::doubleValue).orElse(Double.NEGATIVE_INFINITY),
-        entry -> given.apply(entry).map(format).orElse(LocalFormats.NONE));
+        entry -> value.apply(entry.run()).map(Number::doubleValue).orElse(Double.NEGATIVE_INFINITY),
+        entry -> value.apply(entry.run()).map(format).orElse(LocalFormats.NONE));
   }
 
-  private TableColumn<RunRow, RunEntry> testLoss() {
-    return number(
-        "loss",
-        82,
-        entry -> {
-          RunResult result = entry.run().result();
-          return result == null ? Double.NEGATIVE_INFINITY : result.testLoss();
-        },
-        entry -> {
-          RunResult result = entry.run().result();
-          return result == null ? LocalFormats.NONE : formats.loss(result.testLoss());
-        });
+  private static Optional<Double> testLoss(RunView run) {
+    return Optional.ofNullable(run.result()).map(RunResult::testLoss);
   }
 
   private TableColumn<RunRow, RunEntry> number(

@@ -41,7 +41,7 @@ record RunsTablePreferences(DesktopSettingsStore preferences, RunsTable table) {
       return layout.filter();
     }
     List<TableColumn<RunRow, ?>> columns = new ArrayList<>(table.getColumns());
-    table.fitting().wanted().addAll(layout.wanted());
+    table.wanted().addAll(layout.wanted());
     columns.sort(Comparator.comparingInt(column -> position(layout, column)));
     table.getColumns().setAll(columns);
     for (TableColumn<RunRow, ?> column : columns) {
@@ -74,13 +74,10 @@ record RunsTablePreferences(DesktopSettingsStore preferences, RunsTable table) {
         new TableLayout(
             table.getColumns().stream().map(TableColumn::getId).toList(),
             widths,
-            table.getColumns().stream()
-                .filter(table.fitting()::isHidden)
-                .map(TableColumn::getId)
-                .toList(),
+            table.getColumns().stream().filter(table::isHidden).map(TableColumn::getId).toList(),
             sorted == null ? null : sorted.getId(),
             sorted != null && sorted.getSortType() == TableColumn.SortType.DESCENDING,
             filter,
-            List.copyOf(table.fitting().wanted())));
+            List.copyOf(table.wanted())));
   }
 }
