@@ -63,38 +63,29 @@ final class QueuedRunView extends HBox {
 
   /** The place of a run in the queue, from 1; 0 if it does not wait in the queue. */
   static int placeOf(RunView run, List<RunView> all) {
-    List<String> queue =
-        all.stream()
-            .filter(other -> other.state() == RunState.QUEUED)
-            .sorted(QUEUE)
-            .map(RunView::runId)
-            .toList();
-    return queue.indexOf(run.runId()) + 1;
+    return queue(all).stream().map(RunView::runId).toList().indexOf(run.runId()) + 1;
+  }
+
+  private static List<RunView> queue(List<RunView> all) {
+    return all.stream().filter(run -> run.state() == RunState.QUEUED).sorted(QUEUE).toList();
   }
 
   /** Shows the run among all runs of the cluster. */
   void show(RunView run, List<RunView> all) {
     int at = placeOf(run, all);
-    long queued = all.stream().filter(other -> other.state() == RunState.QUEUED).count();
-    // When people take turns, only the master knows the order, which its reason tells.
+    List<RunView> queue = queue(all);
+    // If runs of several people wait, they take turns, and only the master knows the order.
     boolean turns =
-        all.stream()
-            .filter(other -> other.state() == RunState.QUEUED)
-            .anyMatch(other -> !Objects.equals(other.submittedBy(), run.submittedBy()));
+        queue.stream().anyMatch(other -> !Objects.equals(other.submittedBy(), run.submittedBy()));
     Nodes.setShown(place, at > 0 && !turns);
-    place.show(texts.get("run.figure.of", at, queued));
+    place.show(texts.get("run.figure.of", at, queue.size()));
     // A paused run waits for no other.
     Nodes.setShown(others, at > 0);
     // The card above shows the download of weights.
     reason.setText(PreparationProgress.of(run).isPresent() ? "" : ReasonTexts.sentence(texts, run));
+    Stream<RunView> ahead = queue.stream().limit(turns ? 0 : Math.max(0, at - 1));
     List<RunView> first =
-        Stream.concat(
-                all.stream().filter(QueuedRunView::isTraining),
-                all.stream()
-                    .filter(other -> other.state() == RunState.QUEUED)
-                    .sorted(QUEUE)
-                    .limit(turns ? 0 : Math.max(0, at - 1)))
-            .toList();
+        Stream.concat(all.stream().filter(QueuedRunView::isTraining), ahead).toList();
     before.getChildren().setAll(first.stream().limit(MAX_LINES).map(this::line).toList());
     if (first.isEmpty()) {
       before.getChildren().add(LabelFactory.muted(texts.get("run.queue.none")));

@@ -39,7 +39,7 @@ public final class RunViewModel implements AutoCloseable {
   private final Selection selection = new Selection();
   private @Nullable String runId;
   private @Nullable RunView summary;
-  private @Nullable Feed feed;
+  private Feed feed = () -> {};
   private boolean loading;
 
   public RunViewModel(PageContext context) {
@@ -71,7 +71,7 @@ public final class RunViewModel implements AutoCloseable {
       return;
     }
     selection.changed();
-    closeFeed();
+    feed.close();
     runId = id;
     summary = null;
     loading = false;
@@ -82,14 +82,6 @@ public final class RunViewModel implements AutoCloseable {
     telemetry.set(fresh);
     feed = context.live().follow(id, fresh);
     load();
-  }
-
-  private void closeFeed() {
-    Feed open = feed;
-    if (open != null) {
-      open.close();
-      feed = null;
-    }
   }
 
   private void clusterChanged(ClusterSnapshot snapshot) {
@@ -123,7 +115,9 @@ public final class RunViewModel implements AutoCloseable {
                     loaded -> {
                       loading = false;
                       showRun(loaded);
-                      reloadIfChanged(from);
+                      if (summary != null && !summary.equals(from)) {
+                        load();
+                      }
                     })
                 .onFailure(
                     failure -> {
@@ -137,13 +131,6 @@ public final class RunViewModel implements AutoCloseable {
     summary = null;
     if (from == null) {
       context.notifications().failed(context.texts().get("run.loadFailed"), failure);
-    }
-  }
-
-  private void reloadIfChanged(@Nullable RunView from) {
-    RunView newest = summary;
-    if (newest != null && !newest.equals(from)) {
-      load();
     }
   }
 
@@ -163,7 +150,7 @@ public final class RunViewModel implements AutoCloseable {
 
   @Override
   public void close() {
-    closeFeed();
+    feed.close();
     context.connection().snapshot().removeListener(clusterListener);
   }
 }

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ChunkMap;
 import io.trainyard.contract.dataset.ChunkMap.ChunkPlace;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
@@ -26,17 +27,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Where the chunks of one dataset are. */
 final class ChunksCard extends TitledCard {
+  /** More boxes would add nothing to the totals in the notes. */
+  private static final int MAX_SHOWN = 400;
+
   private final PageContext context;
   private final Translations texts;
   private final ComboBox<String> dataset = new ComboBox<>();
-  private final ChunkCopiesView copies;
+  private final VBox copies = new VBox(10);
   private @Nullable RunningTask loading;
 
   ChunksCard(PageContext context) {
     super(context.texts().get("services.chunks.title"));
     this.context = context;
     this.texts = context.texts();
-    this.copies = new ChunkCopiesView(texts);
+    copies.getStylesheets().add(StyleSheets.sheet("page/services/services.css"));
     withAction(dataset);
     getChildren().add(copies);
     setMinHeight(TitledCard.USE_PREF_SIZE);
@@ -70,98 +74,74 @@ final class ChunksCard extends TitledCard {
         context.start(
             BackgroundTask.unlisted(
                     name, progress -> new DatasetApi(context.connection()).chunks(name))
-                .onSuccess(this::show)
+                .onSuccess(this::showCopies)
                 .onFailure(this::showFailure));
     loading = started;
     started.onEnd(() -> loading = started.equals(loading) ? null : loading);
   }
 
-  private void show(ChunkMap map) {
-    note().setText(texts.get("services.chunks.count", map.chunks().size()));
-    copies.show(map);
-  }
-
   private void showFailure(Exception failure) {
     note().setText("");
-    copies.showNote(FailureMessage.of(texts, failure).happened());
+    String text = FailureMessage.of(texts, failure).happened();
+    copies.getChildren().setAll(LabelFactory.wrapped(text, "muted"));
   }
 
   /** Shows for each chunk its copies in Cassandra and whether Redis caches it. */
-  private static final class ChunkCopiesView extends VBox {
-    /** More boxes would add nothing to the totals in the notes. */
-    private static final int MAX_SHOWN = 400;
-
-    private final Translations texts;
-
-    ChunkCopiesView(Translations texts) {
-      super(10);
-      this.texts = texts;
-      getStylesheets().add(StyleSheets.sheet("page/services/services.css"));
+  private void showCopies(ChunkMap map) {
+    note().setText(texts.get("services.chunks.count", map.chunks().size()));
+    FlowPane boxes = new FlowPane(7, 7);
+    List<ChunkPlace> chunks = map.chunks();
+    for (int i = 0; i < Math.min(MAX_SHOWN, chunks.size()); i++) {
+      boxes.getChildren().add(box(i, chunks.get(i), map.replicas()));
     }
-
-    void showNote(String note) {
-      getChildren().setAll(LabelFactory.wrapped(note, "muted"));
+    List<Node> all = new ArrayList<>(List.of(boxes, legend()));
+    long lacking = chunks.stream().filter(chunk -> chunk.copies() < map.replicas()).count();
+    if (lacking > 0) {
+      all.add(
+          new ProblemBox(StatusTone.WARNING, texts.get("services.chunks.lacking", lacking), ""));
     }
-
-    void show(ChunkMap map) {
-      FlowPane boxes = new FlowPane(7, 7);
-      List<ChunkPlace> chunks = map.chunks();
-      for (int i = 0; i < Math.min(MAX_SHOWN, chunks.size()); i++) {
-        boxes.getChildren().add(box(i, chunks.get(i), map.replicas()));
-      }
-      List<Node> all = new ArrayList<>(List.of(boxes, legend()));
-      long lacking = chunks.stream().filter(chunk -> chunk.copies() < map.replicas()).count();
-      if (lacking > 0) {
-        all.add(
-            new ProblemBox(StatusTone.WARNING, texts.get("services.chunks.lacking", lacking), ""));
-      }
-      if (!map.redis()) {
-        all.add(new ProblemBox(StatusTone.WARNING, texts.get("services.chunks.noRedis"), ""));
-      }
-      getChildren().setAll(all);
+    if (!map.redis()) {
+      all.add(new ProblemBox(StatusTone.WARNING, texts.get("services.chunks.noRedis"), ""));
     }
+    copies.getChildren().setAll(all);
+  }
 
-    private Node box(int number, ChunkPlace chunk, int replicas) {
-      HBox marks = LabelFactory.line(3);
-      for (int copy = 0; copy < replicas; copy++) {
-        marks.getChildren().add(mark("copy-mark", copy < chunk.copies()));
-      }
-      marks.getChildren().addAll(LabelFactory.spacer(), mark("cache-mark", chunk.cached()));
-      VBox box = new VBox(LabelFactory.of(String.valueOf(number)), marks);
-      box.getStyleClass().add("chunk");
-      if (chunk.copies() < replicas) {
-        box.getStyleClass().add("warning");
-      }
-      String text = description(number, chunk);
-      box.setAccessibleText(text);
-      Tooltip.install(box, new Tooltip(text));
-      return box;
+  private Node box(int number, ChunkPlace chunk, int replicas) {
+    HBox marks = LabelFactory.line(3);
+    for (int copy = 0; copy < replicas; copy++) {
+      marks.getChildren().add(mark("copy-mark", copy < chunk.copies()));
     }
+    marks.getChildren().addAll(LabelFactory.spacer(), mark("cache-mark", chunk.cached()));
+    VBox box = new VBox(LabelFactory.of(String.valueOf(number)), marks);
+    box.getStyleClass().add("chunk");
+    Nodes.mark(box, "warning", chunk.copies() < replicas);
+    String text = description(number, chunk);
+    box.setAccessibleText(text);
+    Tooltip.install(box, new Tooltip(text));
+    return box;
+  }
 
-    private String description(int number, ChunkPlace chunk) {
-      String part = texts.of("datasets.part.", chunk.part());
-      String size = texts.formats().bytes(chunk.storedBytes());
-      String copies = chunk.copies() + " × Cassandra" + (chunk.cached() ? " · Redis" : "");
-      return String.join(" · ", String.valueOf(number), part, size, copies);
-    }
+  private String description(int number, ChunkPlace chunk) {
+    String part = texts.of("datasets.part.", chunk.part());
+    String size = texts.formats().bytes(chunk.storedBytes());
+    String places = chunk.copies() + " × Cassandra" + (chunk.cached() ? " · Redis" : "");
+    return String.join(" · ", String.valueOf(number), part, size, places);
+  }
 
-    private Node legend() {
-      return LabelFactory.line(
-          6,
-          mark("copy-mark", true),
-          LabelFactory.caption(texts.get("services.chunks.copy")),
-          new Region(),
-          mark("cache-mark", true),
-          LabelFactory.caption(texts.get("services.chunks.cached")));
-    }
+  private Node legend() {
+    return LabelFactory.line(
+        6,
+        mark("copy-mark", true),
+        LabelFactory.caption(texts.get("services.chunks.copy")),
+        new Region(),
+        mark("cache-mark", true),
+        LabelFactory.caption(texts.get("services.chunks.cached")));
+  }
 
-    private static Region mark(String style, boolean on) {
-      Region mark = new Region();
-      mark.getStyleClass().add(style);
-      if (on) {
-        mark.getStyleClass().add("on");
-      }
-      return mark;
-    }
+  private static Region mark(String style, boolean on) {
+    Region mark = new Region();
+    mark.getStyleClass().add(style);
+    Nodes.mark(mark, "on", on);
+    return mark;
   }
 }

@@ -3,7 +3,7 @@ package io.trainyard.desktop.page.services;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.context.PageContext;
-import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -12,11 +12,10 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.sharing.JoinException;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.event.ActionEvent;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBar.ButtonData;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
-import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
@@ -47,17 +46,11 @@ final class JoinDialog {
     Nodes.fixWidth(content, WIDTH);
     dialog.setTitle(texts.get("computers.join.title"));
     dialog.setHeaderText(dialog.getTitle());
-    DialogPane pane = dialog.getDialogPane();
-    pane.setContent(content);
-    ConfirmationDialogs.setAnswers(texts, pane, texts.get("computers.join.yes"));
-    Node join = pane.lookupButton(pane.getButtonTypes().get(0));
+    dialog.getDialogPane().setContent(content);
+    Node join =
+        Buttons.inDialog(dialog, texts.get("computers.join.yes"), ButtonData.OK_DONE, this::join);
     join.disableProperty().bind(busy.or(invitation.textProperty().isEmpty()));
-    join.addEventFilter(
-        ActionEvent.ACTION,
-        event -> {
-          event.consume();
-          join();
-        });
+    Buttons.addClose(dialog, texts.get("shell.cancel"));
   }
 
   void show(Window owner) {

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.services;
 
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
 import javafx.geometry.HPos;
@@ -58,9 +59,7 @@ final class KafkaTopicsCard extends TitledCard {
     int row = 1;
     for (KafkaStatus.Topic topic : kafka.topics()) {
       Label behind = new Label(Integer.toString(topic.underReplicated()));
-      if (topic.underReplicated() > 0) {
-        behind.getStyleClass().add("warning-text");
-      }
+      Nodes.mark(behind, "warning-text", topic.underReplicated() > 0);
       grid.addRow(
           row++,
           whole(LabelFactory.of(topic.name(), "mono")),

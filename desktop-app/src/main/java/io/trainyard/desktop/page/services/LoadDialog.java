@@ -119,10 +119,7 @@ final class LoadDialog {
       say(texts.get("computers.load.none"));
       return;
     }
-    Period asked =
-        Objects.requireNonNullElse(
-            history.period(),
-            new Period(Instant.EPOCH, samples.get(samples.size() - 1).at(), List.of(), List.of()));
+    Period asked = Objects.requireNonNull(history.period());
     Instant from =
         Collections.min(
             List.of(samples.get(0).at(), asked.to().minus(unit().multipliedBy(MIN_UNITS))));

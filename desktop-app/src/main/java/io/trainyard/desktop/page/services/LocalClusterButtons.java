@@ -64,16 +64,16 @@ final class LocalClusterButtons {
   }
 
   private List<MenuItem> workerItems() {
+    String add = texts.get("services.addWorker");
     if (status != null && status.isEmbedded()) {
-      return List.of(oneWorkerItem());
+      return List.of(
+          Buttons.menuItem(add, () -> context.inform(add, texts.get("services.oneWorker"))));
     }
-    List<MenuItem> items = new ArrayList<>();
-    items.add(item(texts.get("services.addWorker"), localCluster::addWorker));
-    LocalClusterStatus now = status;
+    List<MenuItem> items = new ArrayList<>(List.of(item(add, localCluster::addWorker)));
     List<ServiceStatus> all =
-        now == null
+        status == null
             ? List.of()
-            : now.services().stream().filter(s -> s.kind() == ServiceKind.WORKER).toList();
+            : status.services().stream().filter(s -> s.kind() == ServiceKind.WORKER).toList();
     if (all.size() > 1) {
       for (ServiceStatus worker : all) {
         String title = texts.get("services.removeWorker", worker.name());
@@ -83,17 +83,8 @@ final class LocalClusterButtons {
     return items;
   }
 
-  private MenuItem oneWorkerItem() {
-    String title = texts.get("services.addWorker");
-    return Buttons.menuItem(title, () -> context.inform(title, texts.get("services.oneWorker")));
-  }
-
   private MenuItem item(String title, BlockingWork.Command call) {
-    return Buttons.menuItem(title, () -> runTask(title, call));
-  }
-
-  private void runTask(String title, BlockingWork.Command call) {
-    context.perform(title, call, this::changed);
+    return Buttons.menuItem(title, () -> context.perform(title, call, this::changed));
   }
 
   private void changed() {
@@ -110,7 +101,7 @@ final class LocalClusterButtons {
   private void stop() {
     String title = texts.get("services.stop");
     if (ConfirmationDialogs.ask(stop, texts, title, stopWarning(texts, status), title)) {
-      runTask(title, localCluster::stop);
+      context.perform(title, localCluster::stop, this::changed);
     }
   }
 }

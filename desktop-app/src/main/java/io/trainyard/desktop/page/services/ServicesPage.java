@@ -286,7 +286,7 @@ public final class ServicesPage extends Page {
     }
   }
 
-  private record MonitoringFacts(List<MonitoringPages.MonitoringPage> pages, OptionalDouble hits) {}
+  private record MonitoringFacts(List<MonitoringLinks.MonitoringPage> pages, OptionalDouble hits) {}
 
   private void loadMonitoringFacts() {
     Optional<ClusterAddress> cluster = context.connection().address();
@@ -295,13 +295,13 @@ public final class ServicesPage extends Page {
     }
     ClusterAddress at = cluster.get();
     if (isEmbedded()) {
-      links.show(List.of(MonitoringPages.rest(at)));
+      links.show(List.of(MonitoringLinks.rest(at)));
       return;
     }
     context.start(
         BackgroundTask.unlisted(
                 texts.get("services.title"),
-                progress -> new MonitoringFacts(MonitoringPages.find(at), CacheHitRate.of(at)))
+                progress -> new MonitoringFacts(MonitoringLinks.find(at), CacheHitRate.of(at)))
             .onSuccess(
                 facts -> {
                   links.show(facts.pages());

@@ -33,10 +33,7 @@ final class BasicFieldsGrid extends GridPane {
     seed = FormField.ofText("seed", names.label(HyperparameterCatalog.SEED), form.seed());
     name = FormField.ofText("name", texts.get("training.name"), form.name());
     tags = FormField.ofText("tags", texts.get("training.tags"), form.tags());
-    arrange();
-  }
 
-  private void arrange() {
     setHgap(16);
     setVgap(14);
     for (int i = 0; i < 4; i++) {

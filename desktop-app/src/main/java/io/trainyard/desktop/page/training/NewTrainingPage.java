@@ -86,14 +86,14 @@ public final class NewTrainingPage extends Page {
       cards.put(model, card);
       models.getChildren().add(card);
     }
-    FollowingColumn side = new FollowingColumn(startColumn);
-    HBox below = new HBox(16, settings(), side);
+
+    HBox below = new HBox(16, settings(), startColumn);
     VBox.setVgrow(below, Priority.ALWAYS);
     VBox page = new VBox(datasetCard(), models, below);
     page.getStyleClass().add("page");
     ScrollPane pane = Nodes.scrolling(page);
     pane.setFitToHeight(true);
-    side.follow(pane, page, below);
+    startColumn.follow(pane, page, below);
     return pane;
   }
 

@@ -5,28 +5,33 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
-import java.util.ArrayList;
-import java.util.List;
+import javafx.beans.InvalidationListener;
+import javafx.beans.binding.Bindings;
+import javafx.geometry.Bounds;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The buttons that start a training, what prevents it, and what will happen. */
-final class StartColumn extends VBox {
+final class StartColumn extends StackPane {
+  private static final double MARGIN = 20;
   private static final double WIDTH = 300;
 
   private final Translations texts;
+  private final VBox column = new VBox(16);
   private final VBox steps = new VBox(10);
   private final Button start;
   private final Button race;
   private final Label problem = LabelFactory.optional("field-hint", "wrong");
 
   StartColumn(Translations texts, Runnable onStart, Runnable onRace) {
-    super(16);
+
     this.texts = texts;
     start = Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("training.start"), onStart);
     race = Buttons.of("", onRace);
@@ -47,17 +52,52 @@ final class StartColumn extends VBox {
     VBox buttons = new VBox(8, start, race, problem);
     TitledCard explanation = new TitledCard(texts.get("training.will"), steps);
     VBox.setVgrow(explanation, Priority.ALWAYS);
-    getChildren().addAll(buttons, explanation);
-    Nodes.fixWidth(this, WIDTH);
+    column.getChildren().addAll(buttons, explanation);
+    column.setMaxHeight(USE_PREF_SIZE);
+    Nodes.fixWidth(column, WIDTH);
+    getChildren().add(column);
+    setAlignment(Pos.TOP_CENTER);
+  }
+
+  /** Stays visible while the page scrolls. The row is the part of the page that contains it. */
+  void follow(ScrollPane scroll, Region page, Region row) {
+    // Without scrolling, the column reaches to the lower edge of the window, like the form.
+    // Each layout sets the viewport anew. A binding, or setMinHeight, would then ask for the next
+    // layout even with the same height, for ever.
+    InvalidationListener stretch =
+        changed ->
+            column
+                .minHeightProperty()
+                .set(
+                    Math.max(
+                        0, scroll.getViewportBounds().getHeight() - row.getLayoutY() - MARGIN));
+    scroll.viewportBoundsProperty().addListener(stretch);
+    row.layoutYProperty().addListener(stretch);
+    column
+        .translateYProperty()
+        .bind(
+            Bindings.createDoubleBinding(
+                () -> offset(scroll.getViewportBounds(), scroll.getVvalue(), page, row),
+                scroll.viewportBoundsProperty(),
+                scroll.vvalueProperty(),
+                page.heightProperty(),
+                row.layoutYProperty(),
+                heightProperty(),
+                column.heightProperty()));
+  }
+
+  private double offset(Bounds viewport, double scrolled, Region page, Region row) {
+    double hidden = scrolled * Math.max(0, page.getHeight() - viewport.getHeight());
+    double free = Math.max(0, getHeight() - column.getHeight());
+    return Math.max(0, Math.min(free, hidden + MARGIN - row.getLayoutY()));
   }
 
   void showSteps(TrainingOutlook outlook) {
-    List<Node> lines = new ArrayList<>();
+    steps.getChildren().clear();
     int number = 1;
     for (String step : outlook.steps()) {
-      lines.add(LabelFactory.wrapped(number++ + " · " + step, "muted"));
+      steps.getChildren().add(LabelFactory.wrapped(number++ + " · " + step, "muted"));
     }
-    steps.getChildren().setAll(lines);
   }
 
   /** Offers a race only between several models. */

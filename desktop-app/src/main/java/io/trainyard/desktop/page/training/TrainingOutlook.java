@@ -3,7 +3,6 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -36,14 +35,16 @@ record TrainingOutlook(
     if (dataset == null) {
       steps.add(texts.get("training.will.store"));
     }
-    encoder()
-        .ifPresent(
+    ModelOption model = form.model().get();
+    form.additional()
+        .encoder(model)
+        .map(
             encoder ->
-                steps.add(
-                    texts.get(
-                        encoder.forecasts() ? "training.will.forecast" : "training.will.encode",
-                        encoder.key())));
-    if (fineTunes()) {
+                texts.get(
+                    encoder.forecasts() ? "training.will.forecast" : "training.will.encode",
+                    encoder.key()))
+        .ifPresent(steps::add);
+    if (form.additional().fineTunes(model)) {
       steps.add(texts.get("training.will.fineTune"));
     }
     if (form.folds() > 1) {
@@ -80,14 +81,6 @@ record TrainingOutlook(
                 texts.get(
                     stopsEarly() ? "training.will.stop" : "training.will.learn",
                     each * Integer.parseInt(form.epochs().get().strip())));
-  }
-
-  private Optional<Encoder> encoder() {
-    return form.additional().encoder(form.model().get());
-  }
-
-  private boolean fineTunes() {
-    return form.additional().fineTunes(form.model().get());
   }
 
   private boolean stopsEarly() {

@@ -282,7 +282,7 @@ class RunPageTest {
     Path file = folder.resolve("run.csv");
 
     List<String> lines =
-        Files.readAllLines(ChartExport.csv(master.client().runs(), ExampleRun.ID, file));
+        Files.readAllLines(RunFiles.writeCsv(master.client().runs(), ExampleRun.ID, file));
 
     assertThat(lines.get(0)).isEqualTo("figure,attempt,iteration,at,value");
     assertThat(lines).hasSize(1 + 258 + 6 + 6 + 258);
@@ -293,7 +293,7 @@ class RunPageTest {
   void keepsTheFileIfMetricsCannotBeRead() throws Exception {
     Path file = Files.writeString(folder.resolve("run.csv"), "before");
 
-    assertThatThrownBy(() -> ChartExport.csv(master.client().runs(), "unknown", file))
+    assertThatThrownBy(() -> RunFiles.writeCsv(master.client().runs(), "unknown", file))
         .isInstanceOf(TrainyardException.class);
 
     assertThat(file).hasContent("before");

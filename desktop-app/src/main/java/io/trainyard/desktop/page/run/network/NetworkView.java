@@ -6,7 +6,6 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.desktop.chart.AxisRange;
-import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
@@ -171,9 +170,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
       return new EmptyStatePanel(
           Material2AL.ERROR_OUTLINE,
           texts.get("network.failed"),
-          ClusterApi.isNotFound(failure)
-              ? texts.get("network.oldMaster")
-              : FailureMessage.of(texts, failure).happened(),
+          FailureMessage.of(texts, failure).happened(),
           Buttons.small(texts.get("models.retry"), viewModel::load));
     }
     if (shown.network() != null && shown.run().script() != null) {

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run.result;
 
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Locale;
@@ -61,17 +62,11 @@ final class ConfusionMatrixView extends Region {
     build();
   }
 
-  void show(List<List<Integer>> next) {
-    if (!next.equals(counts)) {
-      counts = next;
-      build();
-    }
-  }
-
-  /** Shows the names of the classes beside the matrix if they are few, and in tooltips. */
-  void showNames(List<String> next) {
-    if (!next.equals(names)) {
-      names = next;
+  /** The names of the classes are shown in tooltips, and beside the matrix if they are few. */
+  void show(List<List<Integer>> nextCounts, List<String> nextNames) {
+    if (!nextCounts.equals(counts) || !nextNames.equals(names)) {
+      counts = nextCounts;
+      names = nextNames;
       build();
     }
   }
@@ -121,9 +116,7 @@ final class ConfusionMatrixView extends Region {
         actual == predicted ? 0.12 + 0.5 * fraction : Math.min(0.9, Math.sqrt(fraction) * 2);
     Color colour = actual == predicted ? correctColour : mistakeColour;
     Label cell = LabelFactory.of(count == 0 ? "" : Integer.toString(count), "confusion-cell");
-    if (count >= LONG_NUMBER) {
-      cell.getStyleClass().add("confusion-long");
-    }
+    Nodes.mark(cell, "confusion-long", count >= LONG_NUMBER);
     if (count > 0) {
       cell.setStyle("-fx-background-color: " + css(colour, strength) + ";");
     }

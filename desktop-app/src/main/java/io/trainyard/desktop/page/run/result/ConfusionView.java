@@ -68,8 +68,7 @@ final class ConfusionView extends HBox {
         context.texts().get(hint, counted) + " " + context.texts().get("run.confusion.hint"));
     items.show("", List.of(), ItemFilter.ALL);
     matrix.setMaxHeight(MAX_CELL_HEIGHT * counts.size());
-    matrix.show(counts);
-    matrix.showNames(assessment.classes().stream().map(ClassFigures::name).toList());
+    matrix.show(counts, assessment.classes().stream().map(ClassFigures::name).toList());
     return !counts.isEmpty();
   }
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -147,22 +146,15 @@ final class ResultViewModel {
 
   void storeThreshold(double value) {
     if (context.access().permits(refusal())) {
-      request(
-          "result.threshold.store",
-          id -> context.client().models().setThreshold(id, value),
-          model -> load());
+      RunView shown = Objects.requireNonNull(run);
+      busy.set(true);
+      context
+          .run(
+              context.texts().get("result.threshold.store"),
+              progress -> context.client().models().setThreshold(shown.runId(), value),
+              model -> ifShown(shown, this::load))
+          .onEnd(() -> busy.set(false));
     }
-  }
-
-  private <T> void request(String key, Function<String, T> call, Consumer<T> answer) {
-    RunView shown = Objects.requireNonNull(run);
-    busy.set(true);
-    context
-        .run(
-            context.texts().get(key),
-            progress -> call.apply(shown.runId()),
-            done -> ifShown(shown, () -> answer.accept(done)))
-        .onEnd(() -> busy.set(false));
   }
 
   private void ifShown(RunView asked, Runnable action) {
