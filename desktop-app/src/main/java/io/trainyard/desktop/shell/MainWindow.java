@@ -1,10 +1,13 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.cluster.LocalClusterControl;
+import io.trainyard.desktop.cluster.LocalUse;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.ShortenedTextTooltips;
 import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.desktop.preferences.WindowBounds;
+import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
@@ -13,10 +16,14 @@ import java.util.stream.Stream;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Alert;
+import javafx.scene.control.ButtonBar.ButtonData;
+import javafx.scene.control.ButtonType;
 import javafx.scene.image.Image;
 import javafx.stage.PopupWindow;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 
 /** The main window with its position, theme and language. */
 final class MainWindow {
@@ -30,6 +37,7 @@ final class MainWindow {
   private final WindowBoundsMemory memory;
   private WindowContent layout;
   private Language language;
+  private boolean deciding;
 
   MainWindow(Stage stage, ApplicationSession session) {
     this.stage = stage;
@@ -47,7 +55,7 @@ final class MainWindow {
     stage.setMinWidth(MIN_WIDTH);
     stage.setMinHeight(MIN_HEIGHT);
     stage.setScene(scene);
-    stage.setOnCloseRequest(new WindowClosing(stage, session));
+    stage.setOnCloseRequest(this::closeRequested);
     layout.bindKeys(scene);
     new ShortenedTextTooltips().follow(scene);
     StyleSheets.apply(scene, session.activeTheme().theme().get());
@@ -56,6 +64,54 @@ final class MainWindow {
     session.preferences().settings().addListener((o, before, now) -> changed(before, now));
     FileChoosers.lastFolder().set(session.preferences().view(FOLDER, String.class, ""));
     memory.restore(session.preferences().get().window());
+  }
+
+  /**
+   * Asks before closing if the cluster that this window has started is training. {@link
+   * LocalClusterControl#leave} then carries out the answer.
+   */
+  private void closeRequested(WindowEvent request) {
+    request.consume();
+    if (deciding) {
+      return;
+    }
+    deciding = true;
+    Translations texts = new Translations(language);
+    session
+        .tasks()
+        .start(
+            BackgroundTask.of(texts.get("shell.closing"), progress -> session.localCluster().use())
+                .onSuccess(use -> decide(texts, use))
+                .onFailure(failure -> decide(texts, LocalUse.UNKNOWN)))
+        .onEnd(() -> deciding = false);
+  }
+
+  private void decide(Translations texts, LocalUse use) {
+    switch (use) {
+      case TRAINING -> ask(texts, texts.get("shell.closing.training"));
+      case MOVING -> ask(texts, texts.get("shell.closing.moving"));
+      case UNKNOWN -> ask(texts, texts.get("shell.closing.unknown"));
+      case NOT_OURS, IDLE, SERVING -> stage.close();
+    }
+  }
+
+  private void ask(Translations texts, String title) {
+    ButtonType keep = new ButtonType(texts.get("shell.closing.keep"), ButtonData.YES);
+    ButtonType stop = new ButtonType(texts.get("shell.closing.stop"), ButtonData.NO);
+    ButtonType cancel = new ButtonType(texts.get("shell.cancel"), ButtonData.CANCEL_CLOSE);
+    Alert question =
+        new Alert(Alert.AlertType.NONE, texts.get("shell.closing.text"), keep, stop, cancel);
+    question.setTitle("Trainyard");
+    question.setHeaderText(title);
+    question.initOwner(stage);
+    question
+        .showAndWait()
+        .filter(answer -> !answer.equals(cancel))
+        .ifPresent(
+            answer -> {
+              session.localCluster().stopOnLeaving(answer.equals(stop));
+              stage.close();
+            });
   }
 
   /** Saves the position. Call it before the session closes. */

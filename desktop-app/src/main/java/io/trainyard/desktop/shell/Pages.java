@@ -51,12 +51,10 @@ final class Pages implements AutoCloseable {
   }
 
   RunPage run() {
-    RunPage now = run;
-    if (now == null) {
-      now = new RunPage(context, session.browser());
-      run = now;
+    if (run == null) {
+      run = new RunPage(context, session.browser());
     }
-    return now;
+    return run;
   }
 
   ComparePage compare() {

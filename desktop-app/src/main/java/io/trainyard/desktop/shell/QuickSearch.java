@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.context.Navigation;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.LabelFactory;
@@ -12,9 +13,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ListCell;
@@ -62,9 +62,8 @@ final class QuickSearch {
     build();
   }
 
-  /** A run, a page, or the button with this id on a page. */
-  private record SearchResult(
-      String title, @Nullable RunView run, @Nullable PageName page, @Nullable String button) {}
+  /** A run, a page or an action. The line is created when a cell shows it. */
+  private record SearchResult(Supplier<Node> line, Runnable open) {}
 
   private void build() {
     field.setPromptText(texts.get("shell.findPrompt"));
@@ -137,22 +136,26 @@ final class QuickSearch {
 
   private void search(String typed) {
     String part = typed.strip().toLowerCase(Locale.ROOT);
-    List<SearchResult> searchResult = new ArrayList<>();
+    List<SearchResult> results = new ArrayList<>();
+    Navigation go = context.navigation();
     for (PageName name : PageName.values()) {
       String title = texts.get(name.titleKey());
       if (title.toLowerCase(Locale.ROOT).contains(part)) {
-        searchResult.add(new SearchResult(title, null, name, null));
+        results.add(new SearchResult(() -> line(name, title), () -> go.open(name)));
       }
     }
-    matching(context.snapshot().runs(), part)
-        .forEach(run -> searchResult.add(new SearchResult(RunTexts.name(run), run, null, null)));
+    for (RunView run : matching(context.snapshot().runs(), part)) {
+      results.add(new SearchResult(() -> line(run), () -> go.openRun(run.runId())));
+    }
     ACTIONS.forEach(
         (button, key) -> {
           if (wordsOf(button, key).contains(part)) {
-            searchResult.add(new SearchResult(texts.get(key), null, PageName.SERVICES, button));
+            results.add(
+                new SearchResult(
+                    () -> line(PageName.SERVICES, texts.get(key)), () -> press(button)));
           }
         });
-    list.getItems().setAll(searchResult);
+    list.getItems().setAll(results);
     list.getSelectionModel().selectFirst();
   }
 
@@ -182,53 +185,43 @@ final class QuickSearch {
   }
 
   private void choose() {
-    SearchResult searchResult = list.getSelectionModel().getSelectedItem();
-    if (searchResult == null) {
-      return;
-    }
-    close();
-    if (searchResult.run() != null) {
-      context.navigation().openRun(searchResult.run().runId());
-    } else if (searchResult.page() != null) {
-      context.navigation().open(searchResult.page());
-      Optional.ofNullable(searchResult.button()).ifPresent(this::press);
+    SearchResult result = list.getSelectionModel().getSelectedItem();
+    if (result != null) {
+      close();
+      result.open().run();
     }
   }
 
   /** If the action does not apply just now, its page shows why. */
   private void press(String id) {
+    context.navigation().open(PageName.SERVICES);
     if (overlay.getScene().lookup("#" + id) instanceof ButtonBase button && button.isVisible()) {
       button.fire();
     }
   }
 
-  private final class SearchResultCell extends ListCell<SearchResult> {
+  private static Node line(PageName page, String title) {
+    return LabelFactory.line(10, new FontIcon(page.icon()), LabelFactory.of(title, "medium"));
+  }
+
+  private Node line(RunView run) {
+    String dataset = context.snapshot().datasets().of(run);
+    return LabelFactory.line(
+        10,
+        LabelFactory.strong(RunTexts.name(run)),
+        LabelFactory.caption(
+            texts.modelNames().of(run) + (dataset.isEmpty() ? "" : "  ·  " + dataset)),
+        LabelFactory.caption(context.access().byline(run.submittedBy())),
+        LabelFactory.spacer(),
+        StatePill.of(texts, run));
+  }
+
+  private static final class SearchResultCell extends ListCell<SearchResult> {
     @Override
-    protected void updateItem(@Nullable SearchResult searchResult, boolean empty) {
-      super.updateItem(searchResult, empty);
+    protected void updateItem(@Nullable SearchResult result, boolean empty) {
+      super.updateItem(result, empty);
       setText(null);
-      setGraphic(searchResult == null || empty ? null : line(searchResult));
-    }
-
-    private String datasetOf(RunView run) {
-      String name = context.snapshot().datasets().of(run);
-      return name.isEmpty() ? "" : "  ·  " + name;
-    }
-
-    private Node line(SearchResult searchResult) {
-      RunView run = searchResult.run();
-      if (run == null) {
-        PageName page = Objects.requireNonNull(searchResult.page());
-        return LabelFactory.line(
-            10, new FontIcon(page.icon()), LabelFactory.of(searchResult.title(), "medium"));
-      }
-      return LabelFactory.line(
-          10,
-          LabelFactory.strong(searchResult.title()),
-          LabelFactory.caption(texts.modelNames().of(run) + datasetOf(run)),
-          LabelFactory.caption(context.access().byline(run.submittedBy())),
-          LabelFactory.spacer(),
-          StatePill.of(texts, run));
+      setGraphic(result == null || empty ? null : result.line().get());
     }
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ShortcutTexts;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -59,12 +60,8 @@ final class TopBar extends HBox {
   void show(Page page, boolean visible) {
     title.textProperty().bind(page.title());
     getChildren().setAll(title);
-    if (!visible) {
-      getChildren().addAll(LabelFactory.spacer(), search);
-      return;
-    }
-    getChildren().addAll(page.titleExtras());
+    getChildren().addAll(visible ? page.titleExtras() : List.of());
     getChildren().addAll(LabelFactory.spacer(), search);
-    getChildren().addAll(page.actions());
+    getChildren().addAll(visible ? page.actions() : List.of());
   }
 }

@@ -3,7 +3,6 @@ package io.trainyard.desktop.shell;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.StartIntent;
@@ -284,16 +283,6 @@ final class WindowContent implements Navigation, AutoCloseable {
     connectionChanged();
   }
 
-  /** Returns to the page that was open. */
-  private void openPageOfStartedCluster() {
-    ClusterSnapshot snapshot = session.connection().snapshot().get();
-    PageName page = pageAfterStart;
-    if (page != null && snapshot.cluster() != null) {
-      pageAfterStart = null;
-      open(page);
-    }
-  }
-
   private void show(Page page) {
     search.close();
     if (visiblePage != null && visiblePage != page) {
@@ -360,7 +349,11 @@ final class WindowContent implements Navigation, AutoCloseable {
   private void connectionChanged() {
     if (session.connection().state().get() instanceof ConnectionState.Connected) {
       welcome.connected();
-      openPageOfStartedCluster();
+      PageName page = pageAfterStart;
+      if (page != null && session.connection().snapshot().get().cluster() != null) {
+        pageAfterStart = null;
+        open(page);
+      }
     }
     updateContent();
     refresh();

@@ -75,7 +75,7 @@ class RunEndNotifierTest {
 
   @Test
   void theSummaryNamesTheRunWithTheBestEstimate() {
-    new RunEndNotifications(window.context(cluster, folder))
+    new RunEndNotifier(window.context(cluster, folder))
         .showSeveral(
             List.of(SampleRuns.estimated("a", 0.8, 0.99), SampleRuns.estimated("b", 0.912, 0.85)));
 
@@ -102,7 +102,7 @@ class RunEndNotifierTest {
   void runsOfDifferentDatasetsAreNeitherRankedNorCompared() {
     RunView other = SampleRuns.run("b", RunState.SUCCEEDED, run -> run.put("datasetId", "other"));
 
-    new RunEndNotifications(window.context(cluster, folder))
+    new RunEndNotifier(window.context(cluster, folder))
         .showSeveral(List.of(SampleRuns.estimated("a", 0.8, 0.99), other));
 
     assertThat(window.notifications().get(0).text()).isEqualTo("2 succeeded.");
@@ -113,7 +113,7 @@ class RunEndNotifierTest {
   void guessingIsNoSuccessInTheSummaryOrTheStatusBar() {
     PageContext context = window.context(cluster, folder);
 
-    new RunEndNotifications(context)
+    new RunEndNotifier(context)
         .showSeveral(List.of(SampleRuns.estimated("a", 0.8, 0.99), guessing("b")));
 
     assertThat(window.notifications().get(0).text()).startsWith("1 succeeded, 1 near chance.");
