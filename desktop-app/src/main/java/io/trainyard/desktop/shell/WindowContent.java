@@ -36,6 +36,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
+import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /** The side bar, the top bar, the status bar and the current page. */
@@ -64,6 +65,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final JoinNotifier joins;
   private final ContentFocus contentFocus;
   private final WaitingAction waitingAction;
+  private final Subscription states;
   private @Nullable Page visiblePage;
 
   /** The page to open when a started cluster answers; null if none was started. */
@@ -109,7 +111,9 @@ final class WindowContent implements Navigation, AutoCloseable {
     contentFocus = new ContentFocus(pageArea, this::focusContent);
     waitingAction = new WaitingAction(session.connection(), () -> startLocal(StartIntent.HOME));
     build();
-    bind();
+    states = session.connection().state().subscribe((before, now) -> stateChanged(now));
+    refreshTimer.play();
+    stateChanged(session.connection().state().get());
   }
 
   private void build() {
@@ -130,12 +134,6 @@ final class WindowContent implements Navigation, AutoCloseable {
     dropHint.setMouseTransparent(true);
     root.getChildren().addAll(frame, search.node(), dropHint);
     FileDrops.accept(root, this::addData);
-  }
-
-  private void bind() {
-    session.connection().state().addListener((o, before, now) -> stateChanged(now));
-    refreshTimer.play();
-    stateChanged(session.connection().state().get());
   }
 
   private void stateChanged(ConnectionState state) {
@@ -381,6 +379,7 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void close() {
+    states.unsubscribe();
     refreshTimer.stop();
     contentFocus.close();
     pages.close();

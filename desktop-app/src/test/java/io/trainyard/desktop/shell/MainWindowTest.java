@@ -97,6 +97,27 @@ class MainWindowTest {
   }
 
   @Test
+  void theContentInTheFormerLanguageNoLongerFollowsTheConnection() throws Exception {
+    Node former =
+        WindowThread.get(
+            () -> {
+              Node shown = window.layout().node();
+              Language other =
+                  ApplicationSession.language(session.preferences().get()) == Language.GERMAN
+                      ? Language.ENGLISH
+                      : Language.GERMAN;
+              session.preferences().change(now -> now.withLanguage(other));
+              return shown;
+            });
+
+    session.connection().start();
+    await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
+
+    assertThat(WindowThread.get(() -> window.layout().node())).isNotSameAs(former);
+    assertThat(WindowThread.get(() -> former.lookup(".unanswered"))).isNotNull();
+  }
+
+  @Test
   void showsNoActionsOfAPageThatNeedsACluster() throws Exception {
     session.connection().start();
     await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
