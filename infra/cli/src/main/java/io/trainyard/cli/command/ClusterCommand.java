@@ -10,9 +10,11 @@ import picocli.CommandLine.Option;
 
 /** A command that uses a cluster and can print its result as one JSON object. */
 public abstract class ClusterCommand implements Callable<Integer> {
+  public static final String JSON_HELP = "Print one JSON object.";
+
   protected final CommandContext context;
 
-  @Option(names = "--json", description = "Print one JSON object.")
+  @Option(names = "--json", description = JSON_HELP)
   protected boolean json;
 
   protected ClusterCommand(CommandContext context) {

@@ -3,7 +3,7 @@ package io.trainyard.cli.predict;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.EnumNames;
 import io.trainyard.cli.command.JsonLinesCommand;
-import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.OutputFile;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.model.ModelLookup;
 import io.trainyard.client.FileToClassify;
@@ -202,7 +202,7 @@ public final class PredictCommand extends JsonLinesCommand {
   private List<FileToClassify> checkedFiles() {
     List<FileToClassify> given = new GivenFiles(context, model, files).recognise();
     if (output != null) {
-      NewFileCheck.check(output, force);
+      OutputFile.check(output, force);
       boolean tables = given.stream().anyMatch(file -> file.kind() == Kind.TABLE);
       if (tables && given.size() + texts.size() > 1) {
         throw new UsageException("With --output, give either one table or only pictures.");

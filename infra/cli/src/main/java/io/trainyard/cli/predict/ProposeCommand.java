@@ -2,7 +2,7 @@ package io.trainyard.cli.predict;
 
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.OutputFile;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.label.LabelPresenter;
 import io.trainyard.cli.model.ModelLookup;
@@ -50,7 +50,7 @@ public final class ProposeCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    NewFileCheck.check(output, force);
+    OutputFile.check(output, force);
     List<FileToClassify> given = new GivenFiles(context, model, files).recognise();
     ModelsClient models = context.client().models();
     String run = ModelLookup.runId(context.client(), model);

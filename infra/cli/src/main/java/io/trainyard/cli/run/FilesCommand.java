@@ -3,7 +3,7 @@ package io.trainyard.cli.run;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.OutputFile;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.cli.text.QuantityFormat;
@@ -84,7 +84,7 @@ public final class FilesCommand extends ClusterCommand {
     Path folder = Objects.requireNonNullElse(output, Path.of("."));
     files.forEach(
         file ->
-            target(folder, file.name(), List.of()).ifPresent(it -> NewFileCheck.check(it, force)));
+            target(folder, file.name(), List.of()).ifPresent(it -> OutputFile.check(it, force)));
     List<ScriptFile> saved = save(context, id, files, folder, !json);
     int code =
         answer(

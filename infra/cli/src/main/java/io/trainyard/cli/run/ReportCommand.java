@@ -2,12 +2,12 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.OutputFile;
 import io.trainyard.cli.text.QuantityFormat;
 import java.nio.file.Path;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,13 +16,7 @@ public final class ReportCommand extends ClusterCommand {
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
   private String run = "";
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE")
-  private @Nullable Path output;
-
-  @Option(names = "--force")
-  private boolean force;
+  @Mixin private final OutputFile output = new OutputFile();
 
   @Option(names = "--with-ids")
   private boolean withIds;
@@ -35,9 +29,8 @@ public final class ReportCommand extends ClusterCommand {
   public Integer call() {
     var client = context.client();
     String id = RunLookup.find(client, run).runId();
-    Path destination =
-        output == null ? Path.of("report-" + id.replaceAll("[^\\w-]", "_") + ".html") : output;
-    NewFileCheck.check(destination, force);
+    Path destination = output.orElse(Path.of("report-" + id.replaceAll("[^\\w-]", "_") + ".html"));
+
     client.runs().downloadReport(id, destination, withIds);
     String text =
         "The report was saved as %s (%s). It can contain items of the data."

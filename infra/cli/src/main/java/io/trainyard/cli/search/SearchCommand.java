@@ -1,15 +1,20 @@
 package io.trainyard.cli.search;
 
+import static io.trainyard.cli.command.ClusterCommand.JSON_HELP;
+
 import io.trainyard.cli.cluster.OneWorkerNotice;
-import io.trainyard.cli.command.ActionCommand;
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.CommandGroup;
 import io.trainyard.cli.run.LearningRateWarning;
+import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.terminal.InterruptionNotice;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.train.DatasetPreparation;
 import io.trainyard.cli.train.PreparationView;
-import io.trainyard.client.SearchesClient;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
 import java.util.List;
@@ -20,12 +25,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * {@code trainyard search}: searches for good hyperparameters, and groups the commands for
  * searches.
  */
-@Command(name = "search", mixinStandardHelpOptions = true)
+@Command(name = "search", mixinStandardHelpOptions = true, addMethodSubcommands = false)
 public final class SearchCommand implements Callable<Integer> {
   private final CommandContext context;
 
@@ -43,21 +49,17 @@ public final class SearchCommand implements Callable<Integer> {
 
   public static CommandLine with(CommandContext context) {
     SearchCommand command = new SearchCommand(context);
-    CommandLine line = new CommandLine(command);
+    CommandLine line =
+        CommandGroup.inOrder(
+            command,
+            new SearchListCommand(context),
+            new SearchShowCommand(context),
+            "pause",
+            "resume",
+            "cancel",
+            "remove");
     command.options.addHyperparameters(line.getCommandSpec());
-    return line.addSubcommand(new SearchListCommand(context))
-        .addSubcommand(new SearchShowCommand(context))
-        .addSubcommand("pause", new SearchControlCommand(context, SearchesClient::pause))
-        .addSubcommand("resume", new SearchControlCommand(context, SearchesClient::resume))
-        .addSubcommand("cancel", new SearchControlCommand(context, SearchesClient::cancel))
-        .addSubcommand(
-            "rm", ActionCommand.of(context, "SEARCH", "reference.search", command::remove));
-  }
-
-  private String remove(String search) {
-    String id = SearchLookup.find(context.client(), search).searchId();
-    context.client().searches().remove(id);
-    return "Search " + id + " was removed.";
+    return line;
   }
 
   @Override
@@ -101,5 +103,63 @@ public final class SearchCommand implements Callable<Integer> {
     return List.of(
         "To see its trials: trainyard search show " + search.searchId(),
         "To cancel it: trainyard search cancel " + search.searchId());
+  }
+
+  @Command(name = "pause", mixinStandardHelpOptions = true)
+  void pause(
+      @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search") String search,
+      @Option(names = "--json", description = JSON_HELP) boolean asJson) {
+    printState(context.client().searches().pause(idOf(search)), asJson);
+  }
+
+  @Command(name = "resume", mixinStandardHelpOptions = true)
+  void resume(
+      @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search") String search,
+      @Option(names = "--json", description = JSON_HELP) boolean asJson) {
+    printState(context.client().searches().resume(idOf(search)), asJson);
+  }
+
+  @Command(name = "cancel", mixinStandardHelpOptions = true)
+  void cancel(
+      @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search") String search,
+      @Option(names = "--json", description = JSON_HELP) boolean asJson) {
+    printState(context.client().searches().cancel(idOf(search)), asJson);
+  }
+
+  private void printState(SearchView search, boolean asJson) {
+    String state = context.terminal().style().state(search.state());
+    String text =
+        "Search %s is %s: %s".formatted(search.searchId(), state, Words.safe(search.reason()));
+    context.terminal().printSentences(asJson, search, List.of(text));
+  }
+
+  @Command(name = "rm", mixinStandardHelpOptions = true)
+  void remove(
+      @Parameters(paramLabel = "SEARCH", descriptionKey = "reference.search") String search) {
+    String id = idOf(search);
+    context.client().searches().remove(id);
+    context.terminal().printSentence(Words.safe("Search " + id + " was removed."));
+  }
+
+  private String idOf(String search) {
+    return find(context.client(), search).searchId();
+  }
+
+  static SearchView find(TrainyardClient client, String reference) {
+    return client.searches().find(reference.equals(RunLookup.LAST) ? newest(client) : reference);
+  }
+
+  private static String newest(TrainyardClient client) {
+    List<SearchView> all = client.searches().list().searches();
+    return client.people().own(all, SearchView::submittedBy).stream()
+        .findFirst()
+        .map(SearchView::searchId)
+        .orElseThrow(
+            () ->
+                new TrainyardException(
+                    ErrorCode.SEARCH_NOT_FOUND,
+                    all.isEmpty()
+                        ? "There are no searches yet. See `trainyard search --help`."
+                        : "`last` is your own last search, and you have none. See `trainyard search list`."));
   }
 }

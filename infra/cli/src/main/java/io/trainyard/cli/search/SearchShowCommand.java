@@ -28,7 +28,7 @@ public final class SearchShowCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    SearchView view = SearchLookup.find(context.client(), search);
+    SearchView view = SearchCommand.find(context.client(), search);
     if (json) {
       context.terminal().printJson(view);
     } else {

@@ -2,7 +2,6 @@ package io.trainyard.cli.train;
 
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.UsageException;
-import io.trainyard.cli.run.RunLookup;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.RunNames;
@@ -11,23 +10,15 @@ import io.trainyard.contract.run.RunView;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code trainyard clone}: trains with the settings of a run and some changes. */
 @Command(name = "clone", mixinStandardHelpOptions = true)
-public final class CloneCommand implements Callable<Integer> {
+public final class CloneCommand extends FollowCommand {
   private static final int MAX_NAMES = 200;
-
-  private final CommandContext context;
-
-  @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")
-  private String run = "";
 
   @Option(names = "--set", paramLabel = "KEY=VALUE")
   private Map<String, String> settings = new LinkedHashMap<>();
@@ -35,10 +26,8 @@ public final class CloneCommand implements Callable<Integer> {
   @Option(names = "--dataset", paramLabel = "DATASET")
   private @Nullable String dataset;
 
-  @Mixin private final FollowOptions how = new FollowOptions();
-
   public CloneCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -48,7 +37,7 @@ public final class CloneCommand implements Callable<Integer> {
     }
     CloneRequest changes = CloneSettings.of(settings);
     return new SubmitAndFollow(context, how, /* compares= */ dataset != null)
-        .run((client, view) -> submit(client, RunLookup.find(client, run), changes));
+        .run((client, view) -> submit(client, findRun(), changes));
   }
 
   /** A model that is trained again gets the next number, so that both names stay usable. */

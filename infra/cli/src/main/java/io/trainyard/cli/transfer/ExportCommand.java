@@ -2,7 +2,7 @@ package io.trainyard.cli.transfer;
 
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.cli.command.NewFileCheck;
+import io.trainyard.cli.command.OutputFile;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.model.HistoryNotice;
 import io.trainyard.cli.model.ModelLookup;
@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,13 +44,7 @@ public final class ExportCommand extends ClusterCommand {
   @Option(names = "--with-ids")
   private boolean withIds;
 
-  @Option(
-      names = {"-o", "--output"},
-      paramLabel = "FILE")
-  private @Nullable Path output;
-
-  @Option(names = "--force")
-  private boolean force;
+  @Mixin private final OutputFile output = new OutputFile();
 
   public ExportCommand(CommandContext context) {
     super(context);
@@ -61,8 +55,8 @@ public final class ExportCommand extends ClusterCommand {
     if (runs.isEmpty() && models.isEmpty() && datasets.isEmpty()) {
       throw new UsageException("Give runs, --model or --dataset to export.");
     }
-    Path destination = output == null ? USUAL : output;
-    NewFileCheck.check(destination, force);
+    Path destination = output.orElse(USUAL);
+
     TrainyardClient client = context.client();
     List<String> named =
         models.stream().map(model -> ModelLookup.withoutLast(client, model)).toList();
