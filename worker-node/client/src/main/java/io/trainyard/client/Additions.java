@@ -26,20 +26,15 @@ public final class Additions {
   private Additions() {}
 
   /**
-   * The files in a fixed order, each once. A folder stands for its pictures and sounds or, if it
-   * has none, for its texts and tables. Their label is the name of their folder; files that are
-   * given singly and tables have none. Blocking.
+   * Returns the files in a fixed order, each once. A folder stands for its pictures and sounds or,
+   * if it has none, for its texts and tables. Their label is the name of their folder; files that
+   * are given singly and tables have none. Blocking.
+   *
+   * <p>A folder with the name of one of the dataset's classes labels all files below it, also
+   * recordings. A given folder with another name labels nothing, so that "new photos" does not
+   * become a class; a new class needs a folder within it.
    *
    * @throws TrainyardException INVALID_REQUEST if a path cannot be read or has no such files
-   */
-  public static List<AddedFile> of(List<Path> given) {
-    return of(given, List.of());
-  }
-
-  /**
-   * Like {@link #of(List)}, for a dataset with these classes. A folder with the name of a class
-   * labels all files below it, also recordings. A given folder with another name labels nothing, so
-   * that "new photos" does not become a class; a new class needs a folder within it.
    */
   public static List<AddedFile> of(List<Path> given, Collection<String> classes) {
     Map<Path, AddedFile> found = new LinkedHashMap<>();

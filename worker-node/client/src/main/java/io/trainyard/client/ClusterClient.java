@@ -14,7 +14,6 @@ import io.trainyard.contract.cluster.Leftovers;
 import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.contract.cluster.StorageReport;
-import io.trainyard.contract.cluster.TestRecord;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunTimeline;
@@ -95,12 +94,7 @@ public final class ClusterClient {
         LoadHistory.class);
   }
 
-  /** The last hour of a computer; without samples if its name is unknown. */
-  public LoadHistory loadOfComputer(String name) {
-    return loadOfComputer(name, 1);
-  }
-
-  /** The last hours of a computer, up to {@link LoadHistory#MAX_HOURS}. */
+  /** Like {@link #loadOfService(String, int)}, for a computer. */
   public LoadHistory loadOfComputer(String name, int hours) {
     return calls.json(
         Call.of(Route.CLUSTER_LOAD).query("computer", name).query("hours", hours),
@@ -140,10 +134,6 @@ public final class ClusterClient {
     return calls.json(Call.of(Route.KAFKA_CLIENT), KafkaClientSettings.class);
   }
 
-  public TestRecord sendTestRecord() {
-    return calls.json(Call.of(Route.SEND_TEST_RECORD), TestRecord.class);
-  }
-
   /** The status of the worker that answers. */
   public WorkerView status() {
     return calls.json(Call.of(Route.STATUS), WorkerView.class);
@@ -152,9 +142,5 @@ public final class ClusterClient {
   /** The node's metrics in Prometheus' text format. */
   public String metrics() {
     return calls.text(Call.of(Route.METRICS));
-  }
-
-  public String openApi() {
-    return calls.text(Call.of(Route.OPENAPI));
   }
 }

@@ -122,10 +122,11 @@ public final class DatasetFiles {
     if (FileTypeDetection.hasTableName(name)) {
       return new Content.Table(given, test);
     }
-    if (UnsupportedArchives.kind(name).isPresent()) {
+    Optional<String> archive = FileTypeDetection.unsupportedArchive(name);
+    if (archive.isPresent()) {
       throw refused(
               "\"%s\" is %s: unpack it, and add the folder or file that it contains."
-                  .formatted(given, UnsupportedArchives.kind(name).get()))
+                  .formatted(given, archive.get()))
           .withReason(ReasonCode.FILE_PACKED, given.toString());
     }
     Optional<String> remedy = remedy(name);

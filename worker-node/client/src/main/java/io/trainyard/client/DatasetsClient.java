@@ -131,7 +131,7 @@ public final class DatasetsClient {
    * VERSION_CONFLICT if there is a newer version than the base, or than the request's {@code onto}.
    *
    * @param base the id, or the name with the number, of the version that the changes were made to
-   * @param files those that the additions name by their position
+   * @param files the files to add; each addition refers to one by its index
    */
   public VersionAnswer addVersion(
       String base, VersionRequest changes, List<Path> files, TransferProgress progress) {
@@ -250,14 +250,10 @@ public final class DatasetsClient {
       }
     } else if (content instanceof Content.Table table) {
       addFileOrFolder(form, "table", table.table());
-      if (table.test().isPresent()) {
-        addFileOrFolder(form, "testTable", table.test().get());
-      }
+      table.test().ifPresent(test -> addFileOrFolder(form, "testTable", test));
     } else if (content instanceof Content.Pictures pictures) {
       addFileOrFolder(form, "pictures", pictures.pictures());
-      if (pictures.test().isPresent()) {
-        addFileOrFolder(form, "testPictures", pictures.test().get());
-      }
+      pictures.test().ifPresent(test -> addFileOrFolder(form, "testPictures", test));
     }
   }
 

@@ -6,8 +6,6 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.encoder.WeightsFile;
-import io.trainyard.contract.error.ErrorCode;
-import io.trainyard.contract.error.TrainyardException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -53,14 +51,8 @@ public final class EncodersClient {
   /** Saves a stored file. The target is created or replaced only if the hash is right. */
   public void download(String encoder, WeightsFile file, Path target, TransferProgress progress) {
     Call call = Call.of(Route.ENCODER_FILE, encoder, file.name());
-    new FileDownload(calls, call, (part, hash) -> check(file, hash), progress).saveTo(target);
-  }
-
-  private static void check(WeightsFile file, String hash) {
-    if (!hash.equals(file.sha256())) {
-      throw new TrainyardException(
-          ErrorCode.INTERNAL,
-          "The downloaded bytes are not those of " + file.name() + "; please try again.");
-    }
+    String mismatch = "The downloaded bytes are not those of " + file.name();
+    new FileDownload(calls, call, FileDownload.Check.hashIs(file.sha256(), mismatch), progress)
+        .saveTo(target);
   }
 }

@@ -31,6 +31,15 @@ record FileDownload(Calls calls, Call call, Check check, TransferProgress progre
   interface Check {
     /** Throws if the file is not valid. */
     void check(Path file, String sha256) throws IOException;
+
+    /** Fails with the sentence unless the file has this SHA-256. */
+    static Check hashIs(String expected, String sentence) {
+      return (file, sha256) -> {
+        if (!sha256.equals(expected)) {
+          throw new TrainyardException(ErrorCode.INTERNAL, sentence + "; please try again.");
+        }
+      };
+    }
   }
 
   /** Saves the file and returns the headers of the answer. */

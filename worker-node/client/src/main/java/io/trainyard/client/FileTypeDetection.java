@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -51,6 +52,18 @@ final class FileTypeDetection {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** Names a packed file other than a zip archive, as in "a RAR archive"; empty for others. */
+  static Optional<String> unsupportedArchive(String name) {
+    String ending = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    return switch (ending) {
+      case "rar" -> Optional.of("a RAR archive");
+      case "7z" -> Optional.of("a 7-Zip archive");
+      case "tar", "tgz", "tbz2", "txz" -> Optional.of("a tar archive");
+      case "gz", "bz2", "xz", "zst" -> Optional.of("a compressed file");
+      default -> Optional.empty();
+    };
   }
 
   /** The name of a table without its ending. */
@@ -101,7 +114,7 @@ final class FileTypeDetection {
     // The master explains what to do with an archive in an archive.
     return names.size() == 1
         && !names.get(0).toLowerCase(Locale.ROOT).endsWith(".zip")
-        && (tables.size() == 1 || UnsupportedArchives.kind(names.get(0)).isEmpty());
+        && (tables.size() == 1 || unsupportedArchive(names.get(0)).isEmpty());
   }
 
   /** Whether the data are Parquet files. The master finds out whether they are one table. */

@@ -17,7 +17,6 @@ import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
-import io.trainyard.contract.model.PredictRequest;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
@@ -119,17 +118,6 @@ public final class ModelsClient {
   }
 
   /**
-   * A page of the models, newest first.
-   *
-   * @param limit maximum number of models, from 1 to 500
-   * @param offset number of models to skip
-   */
-  public ModelList list(int limit, int offset) {
-    return calls.json(
-        Call.of(Route.MODELS).query("limit", limit).query("offset", offset), ModelList.class);
-  }
-
-  /**
    * Finds a model.
    *
    * @param model in this class: a run's id, a label, a model's id, or a unique prefix of an id
@@ -156,11 +144,6 @@ public final class ModelsClient {
   public ModelView setThreshold(String model, double threshold) {
     Call call = Call.of(Route.MODEL_THRESHOLD, model).json(new Threshold(threshold));
     return calls.json(call.asRepeatable(), ModelView.class);
-  }
-
-  /** Classifies an item with a model, or with the newest checkpoint of a run that still trains. */
-  public Prediction predict(String model, PredictRequest item) {
-    return sendPrediction(Call.of(Route.MODEL_PREDICT, model).json(item));
   }
 
   /** Classifies a picture, which the master first converts to an item. */
@@ -190,13 +173,8 @@ public final class ModelsClient {
     return calls.json(call, SampleList.class);
   }
 
-  /** How good the model is and why it errs, with the first of its mistakes and doubtful labels. */
-  public Assessment assessment(String model) {
-    return assessment(model, Assessment.DEFAULT_ITEMS, 0);
-  }
-
   /**
-   * The assessment with a page of the mistakes and of the doubtful labels.
+   * How good the model is and why it errs, with a page of its mistakes and doubtful labels.
    *
    * @param limit maximum number of items of each list, from 0 to {@value Assessment#MAX_ITEMS}
    * @param offset number of items to skip
@@ -229,7 +207,7 @@ public final class ModelsClient {
     return calls.json(call.within(PREDICTION).asRepeatable(), HeardClip.class);
   }
 
-  /** Classifies an item of any kind of model. */
+  /** Classifies an item with a model, or with the newest checkpoint of a run that still trains. */
   public Prediction predict(String model, ItemRequest item) {
     return sendPrediction(Call.of(Route.MODEL_PREDICT, model).json(item));
   }
@@ -348,6 +326,6 @@ public final class ModelsClient {
    * how. If the target's name ends in .onnx, only the model is saved.
    */
   public void downloadOnnx(String model, Path target, TransferProgress progress) {
-    OnnxDownload.save(calls, model, target, progress);
+    new ModelDownload(calls, PREDICTION).onnx(model, target, progress);
   }
 }

@@ -4,7 +4,6 @@ import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
-import io.trainyard.contract.model.PredictionList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -19,15 +18,6 @@ public final class Proposals {
       Comparator.comparingDouble(Proposals::doubt).reversed();
 
   private Proposals() {}
-
-  /** The proposals, the most doubtful first. Items that could not be read have none. */
-  public static List<Proposal> of(PredictionList answers) {
-    return answers.predictions().stream()
-        .filter(item -> item.error() == null)
-        .sorted(MOST_DOUBTFUL_FIRST)
-        .map(item -> new Proposal(item, label(item)))
-        .toList();
-  }
 
   /**
    * From 0 to 1: how close the two most probable classes are, or how likely some tag is wrong. 0

@@ -36,17 +36,10 @@ public final class RunsClient {
 
   private final Calls calls;
   private final SubmissionRetry submissionRetry;
-  private final ScriptsClient scripts;
 
   RunsClient(Calls calls, Timer timer) {
     this.calls = calls;
     this.submissionRetry = new SubmissionRetry(calls, timer);
-    this.scripts = new ScriptsClient(calls, timer);
-  }
-
-  /** What only the runs of scripts have. */
-  public ScriptsClient scripts() {
-    return scripts;
   }
 
   /** Submits a run. The client retries after connection failures but never creates a second run. */
@@ -56,7 +49,7 @@ public final class RunsClient {
 
   /** Submits a run. The same idempotency key and request always give the same run. */
   public SubmitAnswer submit(ModelType model, TaskRequest request, String idempotencyKey) {
-    return submissionRetry.send(model, request, idempotencyKey);
+    return submitTask(lowerCase(model), request, idempotencyKey);
   }
 
   /** Submits a run whose model type and encoder the master chooses; see {@link RunView#choice}. */
@@ -66,7 +59,7 @@ public final class RunsClient {
 
   /** Like {@link #submit(TaskRequest)}. The same key and request always give the same run. */
   public SubmitAnswer submit(TaskRequest request, String idempotencyKey) {
-    return submissionRetry.send(ModelType.AUTO, request, idempotencyKey);
+    return submitTask(ModelType.AUTO, request, idempotencyKey);
   }
 
   /** Throws what a submission would throw because of these settings, and submits nothing. */
@@ -156,11 +149,6 @@ public final class RunsClient {
   }
 
   /** Continues an ended run: creates a new run from its model or checkpoint for more epochs. */
-  public RunView proceed(String runId, int epochs) {
-    return proceed(runId, new ContinueRequest(epochs, null));
-  }
-
-  /** Like {@link #proceed(String, int)}, also from the best network instead of the last one. */
   public RunView proceed(String runId, ContinueRequest request) {
     return createRun(Call.of(Route.RUN_CONTINUE, runId).json(request));
   }
@@ -236,6 +224,11 @@ public final class RunsClient {
    */
   public RunSeries series(String runId, int max) {
     return calls.json(Call.of(Route.RUN_SERIES, runId).query("max", max), RunSeries.class);
+  }
+
+  private SubmitAnswer submitTask(String model, TaskRequest request, String key) {
+    return submissionRetry.send(
+        Call.of(Route.SEND_TASK, model).json(request), key, SubmitAnswer.class);
   }
 
   private RunView view(Call call) {

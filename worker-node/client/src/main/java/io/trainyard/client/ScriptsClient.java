@@ -71,14 +71,8 @@ public final class ScriptsClient {
   /** Saves a file of a run. The target is created or replaced only if the hash is right. */
   public void download(String runId, ScriptFile file, Path target, TransferProgress progress) {
     Call call = Call.of(Route.SCRIPT_FILE, runId).query("name", file.name());
-    new FileDownload(calls, call, (part, hash) -> check(file, hash), progress).saveTo(target);
-  }
-
-  private static void check(ScriptFile file, String hash) {
-    if (!hash.equals(file.id())) {
-      throw new TrainyardException(
-          ErrorCode.INTERNAL,
-          "The run has replaced " + file.name() + " meanwhile; please try again.");
-    }
+    String mismatch = "The run has replaced " + file.name() + " meanwhile";
+    new FileDownload(calls, call, FileDownload.Check.hashIs(file.id(), mismatch), progress)
+        .saveTo(target);
   }
 }

@@ -3,15 +3,10 @@ package io.trainyard.client;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Timer;
-import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.SubmitAnswer;
-import io.trainyard.contract.run.TaskRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
@@ -27,14 +22,6 @@ record SubmissionRetry(Calls calls, Timer timer) {
           Duration.ofSeconds(1),
           Duration.ofSeconds(2),
           Duration.ofSeconds(4));
-
-  SubmitAnswer send(ModelType model, TaskRequest request, String key) {
-    return send(model.name().toLowerCase(Locale.ROOT), request, key);
-  }
-
-  SubmitAnswer send(String modelName, TaskRequest request, String key) {
-    return send(Call.of(Route.SEND_TASK, modelName).json(request), key, SubmitAnswer.class);
-  }
 
   /** Sends any request that creates a run. */
   <T> T send(Call once, String key, Class<T> type) {

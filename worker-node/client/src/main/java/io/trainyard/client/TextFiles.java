@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Finds the files to classify for a model of one text, for which a .txt file is such a text. */
@@ -26,7 +25,7 @@ public record TextFiles(TablePreparation model) {
   }
 
   private static boolean hasTextName(Path file) {
-    return file.toString().toLowerCase(Locale.ROOT).endsWith(".txt");
+    return FileTypeDetection.hasTextName(file.toString());
   }
 
   /** A text has the kind of a picture, because both are sent as whole files. */

@@ -140,7 +140,7 @@ public final class TrainyardClient {
    * @param listener called by the stream's own thread, one event at a time
    */
   public EventStream stream(@Nullable String runId, StreamListener listener) {
-    return EventStream.open(calls, runId, listener);
+    return EventStream.open(calls, runId, listener, "");
   }
 
   /**
@@ -148,6 +148,6 @@ public final class TrainyardClient {
    * the end of a history.
    */
   public EventStream streamAfter(String lastEventId, String runId, StreamListener listener) {
-    return EventStream.openAfter(lastEventId, calls, runId, listener);
+    return EventStream.open(calls, runId, listener, lastEventId);
   }
 }

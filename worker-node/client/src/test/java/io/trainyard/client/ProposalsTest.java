@@ -6,17 +6,15 @@ import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
-import io.trainyard.contract.model.Prediction.Stage;
-import io.trainyard.contract.model.PredictionList;
-import io.trainyard.contract.run.ModelType;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProposalsTest {
 
   @Test
-  void theSmallestMarginComesFirstAndErrorsGetNoProposal() {
-    List<Proposal> proposals =
+  void theSmallestMarginComesFirstAndErrorsGetNoLabel() {
+    List<ItemPrediction> proposals =
         of(
             classes("sure", 0.9, 0.05),
             classes("least confident", 0.4, 0.1),
@@ -25,40 +23,29 @@ class ProposalsTest {
             classes("close", 0.5, 0.45));
 
     assertThat(proposals)
-        .extracting(proposal -> proposal.prediction().item())
-        .containsExactly("close", "least confident", "chosen by a threshold", "sure");
-    assertThat(proposals).extracting(Proposal::label).containsOnly("cat");
+        .extracting(ItemPrediction::item)
+        .containsExactly("close", "least confident", "chosen by a threshold", "sure", "damaged");
+    assertThat(proposals)
+        .extracting(Proposals::label)
+        .containsExactly("cat", "cat", "cat", "cat", "");
   }
 
   @Test
   void tagsAreJoinedAndTheLeastProbableSetComesFirst() {
     assertThat(of(tags(0.9, "red", "big"), tags(0.3), tags(0.6, "red")))
-        .extracting(Proposal::label)
+        .extracting(Proposals::label)
         .containsExactly("", "red", "red|big");
   }
 
   @Test
   void numbersKeepTheirOrder() {
     assertThat(of(number(2500.5), number(1), number(30)))
-        .extracting(Proposal::label)
+        .extracting(Proposals::label)
         .containsExactly("2500.5", "1", "30");
   }
 
-  private static List<Proposal> of(ItemPrediction... items) {
-    return Proposals.of(
-        new PredictionList(
-            List.of(items),
-            List.of(),
-            "run",
-            null,
-            ModelType.MLP,
-            Stage.FINAL,
-            "",
-            1,
-            1,
-            1,
-            true,
-            List.of()));
+  private static List<ItemPrediction> of(ItemPrediction... items) {
+    return Stream.of(items).sorted(Proposals.MOST_DOUBTFUL_FIRST).toList();
   }
 
   private static ItemPrediction classes(String item, double cat, double dog) {

@@ -35,7 +35,7 @@ public record Comparison(
   public Comparison {
     outcomes = List.copyOf(outcomes);
     differing = List.copyOf(differing);
-    rankings = rankings == null ? List.of() : List.copyOf(rankings);
+    rankings = List.copyOf(rankings);
     latest = latest == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(latest));
   }
 

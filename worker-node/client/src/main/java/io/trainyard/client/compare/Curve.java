@@ -13,16 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Curve(double best, double last, double min, double max) {
 
-  /** Summarises a loss; null without finite values. */
-  public static @Nullable Curve ofLoss(Collection<Double> values) {
-    return of(ScoreMetric.LOSS, values);
-  }
-
-  /** Summarises an accuracy; null without finite values. */
-  public static @Nullable Curve ofAccuracy(Collection<Double> values) {
-    return of(ScoreMetric.ACCURACY, values);
-  }
-
   /** Summarises values of any metric; null without finite values. */
   public static @Nullable Curve of(ScoreMetric metric, Collection<Double> values) {
     double[] finite = values.stream().filter(Double::isFinite).mapToDouble(v -> v).toArray();

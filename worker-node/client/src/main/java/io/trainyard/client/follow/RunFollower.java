@@ -68,7 +68,7 @@ public final class RunFollower implements AutoCloseable {
    */
   public RunFollower(
       TrainyardClient client, String runId, StreamListener listener, Duration contactTimeout) {
-    this(client, runId, null, listener, Timeouts.of(contactTimeout));
+    this(client, runId, "", listener, Timeouts.of(contactTimeout));
   }
 
   /**
@@ -85,24 +85,17 @@ public final class RunFollower implements AutoCloseable {
     this(client, runId, lastEventId, listener, Timeouts.of(contactTimeout));
   }
 
-  RunFollower(TrainyardClient client, String runId, StreamListener listener, Timeouts timeouts) {
-    this(client, runId, null, listener, timeouts);
-  }
-
-  private RunFollower(
+  RunFollower(
       TrainyardClient client,
       String runId,
-      @Nullable String lastEventId,
+      String lastEventId,
       StreamListener listener,
       Timeouts timeouts) {
     this.client = client;
     this.runId = runId;
     this.listener = listener;
     this.timeouts = timeouts;
-    this.stream =
-        lastEventId == null
-            ? client.stream(runId, this::receive)
-            : client.streamAfter(lastEventId, runId, this::receive);
+    this.stream = client.streamAfter(lastEventId, runId, this::receive);
   }
 
   /**

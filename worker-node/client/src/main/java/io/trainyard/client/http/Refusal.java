@@ -50,7 +50,7 @@ final class Refusal {
   private static TrainyardException ofProxy(ErrorCode code, Response answer) {
     CodedReason reason =
         CodedReason.of(ReasonCode.PROXY_ANSWER, origin(answer).toString(), answer.code());
-    return new TrainyardException(Problem.of(code, reason.sentence()).withReason(reason), null);
+    return TrainyardException.of(code, reason);
   }
 
   private static TrainyardException notTrainyard(

@@ -33,7 +33,7 @@ public final class EventStream implements AutoCloseable {
   private int failures;
   private boolean ended;
 
-  private EventStream(
+  EventStream(
       Calls calls,
       @Nullable String runId,
       StreamListener listener,
@@ -48,23 +48,17 @@ public final class EventStream implements AutoCloseable {
         DaemonThreads.unstarted("event-stream-" + (runId == null ? "cluster" : runId), this::run);
   }
 
-  public static EventStream open(Calls calls, @Nullable String runId, StreamListener listener) {
-    return open(calls, runId, listener, ReconnectTiming.DEFAULTS);
-  }
-
-  /** Opens a stream that continues after this event. */
-  public static EventStream openAfter(
-      String lastEventId, Calls calls, String runId, StreamListener listener) {
+  /**
+   * Opens a stream.
+   *
+   * @param lastEventId the event after which it continues; empty for none
+   */
+  public static EventStream open(
+      Calls calls, @Nullable String runId, StreamListener listener, String lastEventId) {
     return new EventStream(calls, runId, listener, lastEventId, ReconnectTiming.DEFAULTS).start();
   }
 
-  /** Opens a stream with other time limits. */
-  static EventStream open(
-      Calls calls, @Nullable String runId, StreamListener listener, ReconnectTiming timing) {
-    return new EventStream(calls, runId, listener, "", timing).start();
-  }
-
-  private EventStream start() {
+  EventStream start() {
     thread.start();
     return this;
   }

@@ -1,5 +1,11 @@
 package io.trainyard.client.stream;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.contract.telemetry.Metric;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -65,7 +71,7 @@ final class SseReader extends EventSourceListener {
   @Override
   public void onEvent(EventSource source, @Nullable String id, @Nullable String name, String data) {
     bytesSinceEvent = 0;
-    wanted = receiver.receive(id, StreamEventReader.read(name == null ? "message" : name, data));
+    wanted = receiver.receive(id, parse(name == null ? "message" : name, data));
     if (!wanted) {
       source.cancel();
     }
@@ -75,6 +81,29 @@ final class SseReader extends EventSourceListener {
   public void onFailure(EventSource source, @Nullable Throwable why, @Nullable Response response) {
     // OkHttp also reports the end that the receiver has asked for as a failure.
     failure = wanted ? why : null;
+  }
+
+  private static StreamEvent parse(String name, String data) {
+    byte[] json = data.getBytes(UTF_8);
+    try {
+      return switch (name) {
+        case "message" -> new StreamEvent.Log(Json.read(json, LogLine.class));
+        case "metric" -> new StreamEvent.Point(Json.read(json, Metric.class));
+        case "state" -> new StreamEvent.Change(Json.read(json, RunChange.class));
+        case "result" -> result(json);
+        case "gap" -> new StreamEvent.Gap(data);
+        case "reset" -> new StreamEvent.Reset(data);
+        case "end" -> new StreamEvent.End(data);
+        default -> new StreamEvent.Unknown(name, data);
+      };
+    } catch (IOException e) {
+      return new StreamEvent.Unknown(name, data);
+    }
+  }
+
+  private static StreamEvent result(byte[] json) throws IOException {
+    String runId = Json.tree(json).path("runId").asText();
+    return new StreamEvent.Result(runId, Json.read(json, RunResult.class));
   }
 
   /** OkHttp would collect an endless event in memory, and cannot handle an end within a line. */

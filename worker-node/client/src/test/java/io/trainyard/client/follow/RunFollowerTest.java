@@ -271,7 +271,7 @@ class RunFollowerTest {
         new RunFollower.Timeouts(Duration.ZERO, MINUTE, Duration.ofMillis(1));
 
     try (RunFollower follower =
-        new RunFollower(StubNode.client(StubNode.nowhere()), "r", events::add, impatience)) {
+        new RunFollower(StubNode.client(StubNode.nowhere()), "r", "", events::add, impatience)) {
       assertThatThrownBy(follower::awaitEnd)
           .isInstanceOfSatisfying(
               TrainyardException.class,
@@ -304,7 +304,7 @@ class RunFollowerTest {
   }
 
   private RunFollower follow(StreamListener listener, RunFollower.Timeouts timeouts) {
-    return new RunFollower(node.client(), "r", listener, timeouts);
+    return new RunFollower(node.client(), "r", "", listener, timeouts);
   }
 
   private static void answer(HttpExchange exchange, RunState state, String reason)

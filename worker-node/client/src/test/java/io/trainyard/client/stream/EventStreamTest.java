@@ -200,7 +200,8 @@ class EventStreamTest {
   private EventStream open(Duration stallTimeout) {
     ClientConfig config = ClientConfig.of(List.of(node.address()), "secret");
     var timing = new ReconnectTiming(stallTimeout, Duration.ofMillis(10), Duration.ofMillis(50));
-    return EventStream.open(new Calls(config, address -> {}), "r", received::add, timing);
+    return new EventStream(new Calls(config, address -> {}), "r", received::add, "", timing)
+        .start();
   }
 
   private void send(HttpExchange exchange, String events) throws IOException {

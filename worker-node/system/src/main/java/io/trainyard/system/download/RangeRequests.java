@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
 
 /** Requests a file from a position on, and follows redirects. Blocking; thread-safe. */
 final class RangeRequests {
@@ -17,7 +16,7 @@ final class RangeRequests {
 
   private final Connections connections;
   private final Clock clock = Clock.systemUTC();
-  private final BusyServers busy = new BusyServers(System::nanoTime);
+  private final BusyServers busy = new BusyServers();
 
   RangeRequests(Connections connections) {
     this.connections = connections;
@@ -103,20 +102,15 @@ final class RangeRequests {
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private final Map<String, Long> busyUntil = new ConcurrentHashMap<>();
-    private final LongSupplier nanoTime;
-
-    BusyServers(LongSupplier nanoTime) {
-      this.nanoTime = nanoTime;
-    }
 
     void remember(URI address, Duration wait) {
       long nanos = (wait.compareTo(LONGEST) < 0 ? wait : LONGEST).toNanos();
-      busyUntil.put(address.getAuthority(), nanoTime.getAsLong() + nanos);
+      busyUntil.put(address.getAuthority(), System.nanoTime() + nanos);
     }
 
     void requireReady(URI address) throws DownloadException {
       Long until = busyUntil.get(address.getAuthority());
-      long left = until == null ? 0 : until - nanoTime.getAsLong();
+      long left = until == null ? 0 : until - System.nanoTime();
       if (left > 0) {
         throw DownloadException.busy("it is busy", Duration.ofNanos(left));
       }

@@ -11,18 +11,14 @@ public final class DiskSync {
 
   /** Syncs the content of a file. Only Windows needs the right to write for that. */
   public static void file(Path file) throws IOException {
-    force(file, isPosix(file) ? StandardOpenOption.READ : StandardOpenOption.WRITE);
+    force(file, OwnerOnly.isPosix(file) ? StandardOpenOption.READ : StandardOpenOption.WRITE);
   }
 
   /** Syncs the names in a folder. Windows cannot open a folder, and does not need this. */
   public static void folder(Path folder) throws IOException {
-    if (isPosix(folder)) {
+    if (OwnerOnly.isPosix(folder)) {
       force(folder, StandardOpenOption.READ);
     }
-  }
-
-  private static boolean isPosix(Path path) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 
   private static void force(Path path, StandardOpenOption access) throws IOException {

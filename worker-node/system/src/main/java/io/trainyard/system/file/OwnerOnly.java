@@ -66,7 +66,7 @@ public final class OwnerOnly {
   }
 
   /** Returns true for every disk under Linux and macOS, whatever the disk itself can store. */
-  private static boolean isPosix(Path path) {
+  static boolean isPosix(Path path) {
     return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 

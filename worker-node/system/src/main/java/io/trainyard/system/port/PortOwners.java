@@ -1,10 +1,15 @@
 package io.trainyard.system.port;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -26,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class PortOwners {
   private static final int ROOT = 0;
   private static final List<String> LISTS = List.of("net/tcp", "net/tcp6");
+
+  /** This holds about three lines. To fill a larger buffer, Linux would search its connections. */
+  private static final int LISTENER_BUFFER_BYTES = 512;
 
   private final Path processes;
   private final @Nullable Path secret;
@@ -99,12 +107,36 @@ public final class PortOwners {
 
   private Optional<TcpSocket> exactListener(InetSocketAddress address) throws IOException {
     for (String list : LISTS) {
-      Optional<TcpSocket> found = ListenerSearch.find(processes.resolve(list), address);
+      Optional<TcpSocket> found = exactListener(processes.resolve(list), address);
       if (found.isPresent()) {
         return found;
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns empty if nothing listens on exactly this address, or if the system does not tell. */
+  private static Optional<TcpSocket> exactListener(Path list, InetSocketAddress address)
+      throws IOException {
+    String port = ":%04X ".formatted(address.getPort());
+    try (ReadableByteChannel file = Files.newByteChannel(list);
+        BufferedReader lines =
+            new BufferedReader(
+                Channels.newReader(file, US_ASCII.newDecoder(), LISTENER_BUFFER_BYTES),
+                LISTENER_BUFFER_BYTES)) {
+      return lines
+          .lines()
+          .skip(1)
+          .takeWhile(TcpSocket::isListener)
+          .filter(line -> line.contains(port))
+          .map(TcpSocket::parse)
+          .filter(listener -> listener.local().equals(address))
+          .findFirst();
+    } catch (NoSuchFileException | AccessDeniedException e) {
+      return Optional.empty();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
   /** {@link #isOwnPeer(InetSocketAddress, InetSocketAddress)} for a connected socket. */
