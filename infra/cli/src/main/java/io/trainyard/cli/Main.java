@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "trainyard",
     mixinStandardHelpOptions = true,
-    versionProvider = Main.Version.class,
+    versionProvider = ProgramVersion.class,
     synopsisSubcommandLabel = "[COMMAND]")
 public final class Main implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // Set by picocli before anything runs.
@@ -151,12 +151,5 @@ public final class Main implements Callable<Integer> {
     }
     spec.commandLine().usage(spec.commandLine().getOut());
     return 0;
-  }
-
-  static final class Version implements CommandLine.IVersionProvider {
-    @Override
-    public String[] getVersion() {
-      return new String[] {ProgramVersion.ofThisProcess().text(), ProgramVersion.platform()};
-    }
   }
 }

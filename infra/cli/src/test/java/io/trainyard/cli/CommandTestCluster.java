@@ -16,6 +16,8 @@ import io.trainyard.contract.api.Version;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.network.RunNetwork;
+import io.trainyard.contract.score.RunChanges;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -70,10 +72,12 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
     server.createContext(
         path,
         exchange -> {
-          // A context takes all paths below it. Like an older master, it lacks these routes.
+          // A context takes all paths below it, so a run's details would get the run as an answer.
           String asked = exchange.getRequestURI().getPath();
-          if (!asked.equals(path) && asked.matches(".*/(network|changes)")) {
-            refuse(exchange, ErrorCode.NOT_FOUND, "There is no such route.");
+          if (!asked.equals(path) && asked.endsWith("/network")) {
+            json(exchange, 200, new RunNetwork("", List.of(), List.of(), List.of(), List.of()));
+          } else if (!asked.equals(path) && asked.endsWith("/changes")) {
+            json(exchange, 200, new RunChanges("", null, List.of()));
           } else {
             handler.handle(exchange);
           }

@@ -3,7 +3,6 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.command.ClusterAccess;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.compose.ComposeCluster;
-import io.trainyard.cli.compose.ComposeClusterAccess;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.localcluster.LocalClusterException;
@@ -140,7 +139,7 @@ public final class ChosenCluster implements ClusterAccess {
     if (access == null) {
       access =
           isCompose()
-              ? new ComposeClusterAccess(console)
+              ? new ComposeCluster(console)
               : remote().<ClusterAccess>map(RemoteClusterAccess::new).orElseGet(this::local);
     }
     return access;

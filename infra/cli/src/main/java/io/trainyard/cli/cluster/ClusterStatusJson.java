@@ -33,43 +33,32 @@ record ClusterStatusJson(
     services = List.copyOf(services);
   }
 
-  static ClusterStatusJson of(Optional<LocalClusterStatus> status, Map<String, String> runs) {
-    if (status.isEmpty()) {
-      return new ClusterStatusJson(null, List.of(), null, null, null);
-    }
-    LocalClusterStatus now = status.get();
+  /** Takes the runs by the names of their workers. */
+  static ClusterStatusJson of(
+      Optional<LocalClusterStatus> status,
+      Map<String, String> runs,
+      Optional<Health> health,
+      Optional<MasterReport> report) {
     return new ClusterStatusJson(
-        new Cluster(
-            now.topology(), now.phase(), now.copies(), now.totalMemory(), now.move().orElse(null)),
-        now.services().stream().map(service -> ServiceView.of(service, runs)).toList(),
-        null,
-        null,
-        null);
+        status.map(Cluster::of).orElse(null),
+        status.stream()
+            .flatMap(now -> now.services().stream())
+            .map(service -> ServiceView.of(service, runs))
+            .toList(),
+        health.orElse(null),
+        report.map(known -> known.computers().computers()).orElse(null),
+        report.map(MasterReport::events).orElse(null));
   }
 
-  static ClusterStatusJson of(List<ComposeContainer> containers) {
+  static ClusterStatusJson of(List<ComposeContainer> containers, Optional<Health> health) {
     boolean ready = containers.stream().allMatch(ComposeContainer::isReady);
     LocalClusterPhase phase = ready ? LocalClusterPhase.READY : LocalClusterPhase.STARTING;
     return new ClusterStatusJson(
         containers.isEmpty() ? null : new Cluster("compose", phase, COMPOSE_COPIES, null, null),
         containers.stream().map(ServiceView::of).toList(),
-        null,
+        health.orElse(null),
         null,
         null);
-  }
-
-  ClusterStatusJson withHealth(Optional<Health> health) {
-    return new ClusterStatusJson(cluster, services, health.orElse(null), computers, events);
-  }
-
-  ClusterStatusJson withComputers(
-      Optional<ComputersView> view, Optional<List<ClusterEvent>> happened) {
-    return new ClusterStatusJson(
-        cluster,
-        services,
-        health,
-        view.map(ComputersView::computers).orElse(null),
-        happened.orElse(null));
   }
 
   /**
@@ -87,7 +76,12 @@ record ClusterStatusJson(
       LocalClusterPhase state,
       int copies,
       @Nullable Long memoryBytes,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MoveProgress move) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MoveProgress move) {
+    static Cluster of(LocalClusterStatus now) {
+      return new Cluster(
+          now.topology(), now.phase(), now.copies(), now.totalMemory(), now.move().orElse(null));
+    }
+  }
 
   /**
    * One service.

@@ -5,6 +5,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
@@ -38,13 +39,13 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
   private static final Logger LOG = LoggerFactory.getLogger(MasterReport.class);
 
   static MasterReport of(TrainyardClient client) {
-    // The master of a joined cluster can be of a version that has no events.
+    // The report is useful without events, too.
     List<ClusterEvent> events =
         ifAnswered(() -> client.cluster().events().events()).orElse(List.of());
     return new MasterReport(client.cluster().view(), RunLookup.namesOnWorkers(client), events);
   }
 
-  /** The status shows what it can learn, also of a cluster that is partly down. */
+  /** Returns empty if the request fails, so that the status of a partly failed cluster prints. */
   static <T> Optional<T> ifAnswered(Supplier<T> request) {
     try {
       return Optional.of(request.get());
@@ -55,6 +56,10 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
       LOG.atDebug().setCause(e).log("a node does not answer");
       return Optional.empty();
     }
+  }
+
+  ComputersView computers() {
+    return ComputersView.of(new WorkerList(cluster.workers()));
   }
 
   /** All alerts, and the latest events of the last day. */
@@ -106,12 +111,12 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
   }
 
   /** The unhealthy dependencies; empty if the cluster is UP. */
-  static List<String> describe(Health health, Health.State state, List<Health.Dependency> checks) {
+  static List<String> describe(Health.State state, List<Health.Dependency> checks) {
     if (state == Health.State.UP) {
       return List.of();
     }
-    String word = state.name();
-    List<String> lines = new ArrayList<>(List.of("The cluster is " + word + ":"));
+
+    List<String> lines = new ArrayList<>(List.of("The cluster is " + state + ":"));
     checks.stream()
         .filter(dependency -> dependency.why() != null)
         .forEach(d -> lines.add("  " + d.name() + ": " + d.why()));
@@ -120,8 +125,7 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
 
   /** Returns empty if the cluster is up. */
   List<String> problems() {
-    List<String> lines =
-        new ArrayList<>(describe(cluster.health(), cluster.overallState(), cluster.problems()));
+    List<String> lines = new ArrayList<>(describe(cluster.overallState(), cluster.problems()));
     lines(cluster.lostWorkers(), ": It is not responding, and gets no runs.").forEach(lines::add);
     return lines;
   }

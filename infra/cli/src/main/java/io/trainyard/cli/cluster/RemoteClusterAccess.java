@@ -12,7 +12,6 @@ import io.trainyard.localcluster.sharing.JoinException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of another computer, which this one uses without running a process for it. */
@@ -51,11 +50,6 @@ final class RemoteClusterAccess implements ClusterAccess {
         default -> Denial.HOST_AWAY.of(ErrorCode.MASTER_UNAVAILABLE, addresses);
       };
     }
-  }
-
-  @Override
-  public OptionalLong memoryBytes() {
-    return OptionalLong.empty();
   }
 
   @Override

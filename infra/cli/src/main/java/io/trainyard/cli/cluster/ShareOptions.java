@@ -31,7 +31,7 @@ final class ShareOptions {
 
   private record Answer(String join, String id, int places, Instant until) {}
 
-  /** One computer needs no answer, because released scripts give none. */
+  /** Asks only for several computers, because existing shell scripts invite one without --yes. */
   void confirm(Console console) throws IOException {
     var limits = UsageException.ifRefused(() -> new InvitationLimits(computers, minutes));
     if (wanted) {
@@ -62,8 +62,7 @@ final class ShareOptions {
     console.print("To add the workers of " + who + ", type there within " + time() + ":");
     console.print("  " + made.text());
     if (made.gateway().hosts().size() > 1) {
-      console.print(
-          "It uses the address that answers. For Trainyard 0.5.0 or older, keep only one address.");
+      console.print("It uses the address that answers.");
     }
     console.print("`trainyard people` shows who has joined, and the places that are left.");
     console.print("`trainyard people remove --invitation " + made.id() + "` revokes it.");

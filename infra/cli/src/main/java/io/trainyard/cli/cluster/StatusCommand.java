@@ -3,7 +3,6 @@ package io.trainyard.cli.cluster;
 import static io.trainyard.cli.cluster.MasterReport.ifAnswered;
 
 import io.trainyard.cli.compose.ComposeCluster;
-import io.trainyard.cli.compose.ComposeClusterAccess;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.PersonText;
 import io.trainyard.client.ClientConfig;
@@ -11,7 +10,6 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
-import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.team.Person;
@@ -74,14 +72,8 @@ public final class StatusCommand extends ProcessCommand {
     Optional<MasterReport> report =
         health.flatMap(
             known -> ifAnswered(() -> MasterReport.of(node(master.get(), REPORT_LIMIT))));
-    Optional<ComputersView> computers =
-        report.map(known -> ComputersView.of(new WorkerList(known.cluster().workers())));
     if (json) {
-      console.print(
-          Json.text(
-              ClusterStatusJson.of(status, runs)
-                  .withHealth(health)
-                  .withComputers(computers, report.map(MasterReport::events))));
+      console.print(Json.text(ClusterStatusJson.of(status, runs, health, report)));
     } else if (report.isPresent()) {
       print(status.orElseThrow(), report.get());
       if (cluster.token().startsWith(Person.TOKEN_PREFIX)) {
@@ -145,7 +137,7 @@ public final class StatusCommand extends ProcessCommand {
   private record Remote(URI address, Person you, ClusterView remote, List<ClusterEvent> events) {}
 
   private void printDetails(MasterReport report) {
-    ComputersView.of(new WorkerList(report.cluster().workers())).lines().forEach(console::print);
+    report.computers().lines().forEach(console::print);
     report.problems().forEach(console::print);
     report.eventLines(Clock.system(ZoneId.systemDefault())).forEach(console::print);
   }
@@ -172,8 +164,7 @@ public final class StatusCommand extends ProcessCommand {
   /** Prints problems only: a cluster can be DEGRADED although all of its processes run. */
   private void print(Optional<Health> health) {
     health.ifPresent(
-        now ->
-            MasterReport.describe(now, now.status(), now.dependencies()).forEach(console::print));
+        now -> MasterReport.describe(now.status(), now.dependencies()).forEach(console::print));
   }
 
   private int containers() throws Exception {
@@ -184,7 +175,7 @@ public final class StatusCommand extends ProcessCommand {
             ? health(containers.folder().addresses().get(0))
             : Optional.empty();
     if (json) {
-      console.print(Json.text(ClusterStatusJson.of(found).withHealth(health)));
+      console.print(Json.text(ClusterStatusJson.of(found, health)));
     } else if (found.isEmpty()) {
       console.print(
           "The cluster in containers is not running; start it with `trainyard up --compose`.");
@@ -192,7 +183,7 @@ public final class StatusCommand extends ProcessCommand {
       containers.print(found);
       print(health);
       if (health.filter(now -> now.status() == Health.State.UP).isPresent()) {
-        new UnlistedDataNotice(console).print(new ComposeClusterAccess(console).client());
+        new UnlistedDataNotice(console).print(containers.client());
       }
     }
     return found.isEmpty() ? ExitCode.SOFTWARE : ExitCode.OK;

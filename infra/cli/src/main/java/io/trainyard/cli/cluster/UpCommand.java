@@ -98,7 +98,7 @@ public final class UpCommand extends ProcessCommand {
     }
     new UnlistedDataNotice(progress).print(ready);
     new LocalClusterStatusPrinter(progress).print(ready, found);
-    OneWorkerNotice.of(workers, cluster).ifPresent(progress::print);
+    cluster.oneWorkerNotice(workers).ifPresent(progress::print);
     if (share.wanted) {
       share.invite(new Inviter(home, null), console);
     }

@@ -2,9 +2,11 @@ package io.trainyard.cli.command;
 
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.localcluster.install.SystemRequirements;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Access to the cluster that the commands use. Blocking; failures are TrainyardExceptions. */
 public interface ClusterAccess {
@@ -16,11 +18,23 @@ public interface ClusterAccess {
   TrainyardClient client();
 
   /** Memory of the local cluster's processes in bytes; empty if there is no local cluster. */
-  OptionalLong memoryBytes();
+  default OptionalLong memoryBytes() {
+    return OptionalLong.empty();
+  }
 
   /** Returns whether the running one is the embedded mode. */
   default boolean runsEmbedded() {
     return false;
+  }
+
+  /** Tells a user who asks the running embedded mode for several workers what it does instead. */
+  default Optional<String> oneWorkerNotice(@Nullable Integer workers) {
+    return workers != null && workers > 1 && runsEmbedded()
+        ? Optional.of(
+            "In the embedded mode, one worker trains on all cores"
+                + SystemRequirements.ifClustersRun("; `trainyard up` starts a cluster with several")
+                + ".")
+        : Optional.empty();
   }
 
   /** Why the worker of the embedded mode keeps exiting, if it does. */
@@ -30,7 +44,7 @@ public interface ClusterAccess {
 
   String token();
 
-  /** Differs between the clusters that a home can use, and outlasts a new token. */
+  /** Identifies the cluster among those that a home can use. A new token does not change it. */
   default String identity() {
     return "own";
   }
@@ -38,7 +52,7 @@ public interface ClusterAccess {
   /** The file with the authorization header, for {@code curl -H @file}. */
   Path headerFile();
 
-  /** Returns why a joined cluster refuses this computer, which looks like a silent master. */
+  /** Returns why a joined cluster refuses this computer. Requests only see a connection failure. */
   default Optional<String> refusal() {
     return Optional.empty();
   }

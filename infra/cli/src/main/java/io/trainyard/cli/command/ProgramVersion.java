@@ -4,18 +4,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
+import picocli.CommandLine.IVersionProvider;
 
-/**
- * The version of this program.
- *
- * @param version empty if the program runs from a class folder
- * @param commit empty if the program was built outside a git clone
- * @param day the date of the commit
- */
-public record ProgramVersion(String version, String commit, String day) {
+/** The version of this program, and the Java runtime and operating system that run it. */
+public final class ProgramVersion implements IVersionProvider {
   private static final String BUILD = "/io/trainyard/cli/build.properties";
 
-  public static ProgramVersion ofThisProcess() {
+  /**
+   * Returns a text such as {@code Trainyard 0.1.0 (3f2a91c, 2026-12-17)}. A class folder has no
+   * version, and a build outside a git clone has no commit.
+   */
+  public static String text() {
     String version = ProgramVersion.class.getPackage().getImplementationVersion();
     Properties build = new Properties();
     try (InputStream in = ProgramVersion.class.getResourceAsStream(BUILD)) {
@@ -25,27 +24,23 @@ public record ProgramVersion(String version, String commit, String day) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new ProgramVersion(
-        version == null ? "" : version,
-        build.getProperty("git.commit.id.abbrev", ""),
-        build.getProperty("git.commit.time", ""));
-  }
-
-  /** {@code Trainyard 0.1.0 (3f2a91c, 2026-12-17)}. */
-  public String text() {
+    String commit = build.getProperty("git.commit.id.abbrev", "");
+    String day = build.getProperty("git.commit.time", "");
     return "Trainyard "
-        + (version.isEmpty() ? "(development build)" : version)
+        + (version == null ? "(development build)" : version)
         + (commit.isEmpty() ? "" : " (" + commit + ", " + day + ")");
   }
 
-  /** The Java runtime and the operating system. */
-  public static String platform() {
-    return "Java %s from %s, %s %s %s"
-        .formatted(
-            System.getProperty("java.version"),
-            System.getProperty("java.vendor"),
-            System.getProperty("os.name"),
-            System.getProperty("os.version"),
-            System.getProperty("os.arch"));
+  @Override
+  public String[] getVersion() {
+    String platform =
+        "Java %s from %s, %s %s %s"
+            .formatted(
+                System.getProperty("java.version"),
+                System.getProperty("java.vendor"),
+                System.getProperty("os.name"),
+                System.getProperty("os.version"),
+                System.getProperty("os.arch"));
+    return new String[] {text(), platform};
   }
 }

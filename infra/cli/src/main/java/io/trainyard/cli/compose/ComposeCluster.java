@@ -1,6 +1,7 @@
 package io.trainyard.cli.compose;
 
 import io.trainyard.cli.await.Poller;
+import io.trainyard.cli.command.ClusterAccess;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.ClientConfig;
@@ -15,6 +16,7 @@ import io.trainyard.localcluster.join.ComposeSharing;
 import io.trainyard.system.file.PatientFiles;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +24,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Starts, stops and inspects the cluster in containers. For one thread. */
-public record ComposeCluster(Console console) {
+/**
+ * Starts, stops and inspects the cluster in containers, whose addresses and token are in its
+ * compose folder. It reports no memory, because Docker takes seconds for that. For one thread.
+ */
+public record ComposeCluster(Console console) implements ClusterAccess {
   /** docker-compose.yml names these workers; further workers come from scaling a service. */
   private static final int NAMED_WORKERS = 2;
 
@@ -114,8 +119,30 @@ public record ComposeCluster(Console console) {
     }
   }
 
-  boolean isUp() {
-    return folder().wasStarted() && answers(folder().addresses().get(0));
+  @Override
+  public TrainyardClient ensureUp(Console progress) {
+    try {
+      if (!folder().wasStarted() || !answers(folder().addresses().get(0))) {
+        new ComposeCluster(progress).up(null).ifPresent(progress::print);
+      }
+      return client();
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "Docker Compose could not be run: " + e.getMessage() + ".", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new LocalClusterException("Waiting for the cluster was interrupted.", e);
+    }
+  }
+
+  @Override
+  public String token() {
+    return folder().token();
+  }
+
+  @Override
+  public Path headerFile() {
+    return folder().headerFile();
   }
 
   private ComposeTool tool() {
@@ -155,7 +182,12 @@ public record ComposeCluster(Console console) {
     }
   }
 
-  TrainyardClient client(List<URI> addresses) {
-    return new TrainyardClient(ClientConfig.of(addresses, folder().token()));
+  @Override
+  public TrainyardClient client() {
+    return client(folder().addresses());
+  }
+
+  private TrainyardClient client(List<URI> addresses) {
+    return new TrainyardClient(ClientConfig.of(addresses, token()));
   }
 }

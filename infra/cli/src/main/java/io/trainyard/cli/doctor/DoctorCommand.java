@@ -41,7 +41,7 @@ public final class DoctorCommand extends ProcessCommand {
   @Override
   public Integer call() throws InterruptedException {
     TerminalOutput terminal = TerminalOutput.of(console);
-    String program = ProgramVersion.ofThisProcess().text();
+    String program = ProgramVersion.text();
     DoctorReport report =
         json ? DoctorReport.of(program, examine(finding -> {})) : printFindings(program, terminal);
     if (json) {

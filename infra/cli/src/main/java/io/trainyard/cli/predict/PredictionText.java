@@ -3,13 +3,17 @@ package io.trainyard.cli.predict;
 import io.trainyard.cli.label.LabelPresenter;
 import io.trainyard.cli.label.ObjectTotals;
 import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.text.ItemSentences;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
+import io.trainyard.contract.model.Prediction.Stage;
+import io.trainyard.contract.model.PredictionList;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Prints a line per prediction, below a line that describes the model. */
 final class PredictionText implements PredictionView {
@@ -35,7 +39,7 @@ final class PredictionText implements PredictionView {
   }
 
   private void show(String name, Prediction prediction) {
-    String model = ModelText.of(prediction);
+    String model = modelOf(prediction);
     if (!model.equals(lastModel)) {
       terminal.print(terminal.style().dim(model));
       lastModel = model;
@@ -68,5 +72,30 @@ final class PredictionText implements PredictionView {
       terminal.print(totals.sentence());
     }
     failed.print(terminal);
+  }
+
+  /** Names the model without its type: the answer does not say if it has trees or an encoder. */
+  static String modelOf(Prediction prediction) {
+    return modelOf(
+        prediction.runId(),
+        prediction.runName(),
+        prediction.stage(),
+        prediction.iteration(),
+        prediction.epoch());
+  }
+
+  static String modelOf(PredictionList list) {
+    return modelOf(list.runId(), list.runName(), list.stage(), list.iteration(), list.epoch());
+  }
+
+  private static String modelOf(
+      String run, @Nullable String name, Stage stage, long iteration, int epoch) {
+    return "Run %s%s, %s, iteration %s (epoch %s)"
+        .formatted(
+            run,
+            name == null ? "" : " (" + Words.printable(name) + ")",
+            stage == Stage.FINAL ? "final model" : "newest checkpoint",
+            QuantityFormat.count(iteration),
+            epoch);
   }
 }

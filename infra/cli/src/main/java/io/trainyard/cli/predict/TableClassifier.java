@@ -97,7 +97,8 @@ record TableClassifier(
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("file", output.toString());
     result.put("notes", summary.notes());
-    List<String> text = new ArrayList<>(List.of(terminal.style().dim(ModelText.of(summary))));
+    List<String> text =
+        new ArrayList<>(List.of(terminal.style().dim(PredictionText.modelOf(summary))));
     if (!summary.totals().isEmpty()) {
       result.put("totals", summary.totals());
     }
@@ -109,7 +110,7 @@ record TableClassifier(
 
   private int printTable(Path table, Path answers) {
     PredictionList summary = download(models.withRemarks(), table, answers);
-    terminal.print(terminal.style().dim(ModelText.of(summary)));
+    terminal.print(terminal.style().dim(PredictionText.modelOf(summary)));
     AnsweredRows rows = new AnsweredRows(read(answers));
     terminal.print(terminal.fit(rows.toTable(models.inputs(run))));
     rows.more().ifPresent(terminal::print);

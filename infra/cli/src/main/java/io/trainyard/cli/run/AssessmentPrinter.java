@@ -45,7 +45,7 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
     try {
       assessment = client.models().assessment(run.runId(), 0, 0);
     } catch (TrainyardException e) {
-      // The model was removed, the master is older than this program, or it does not answer.
+      // The model was removed, or the master does not answer.
       assessment = Assessment.of(result, classNames(run, client));
     }
     return new AssessmentPrinter(context.terminal(), run, assessment);

@@ -11,15 +11,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the events of a live stream as text or as JSON. For one thread. */
-public interface LogView {
-  void show(StreamEvent event);
+public final class LogView {
+  private final TerminalOutput terminal;
+  private final TimeFormat timeFormat;
+  private final LiveFindings findings;
+  private final boolean json;
+  private boolean lost;
 
-  static LogView json(CommandContext context) {
-    return event -> StreamEventJsonLines.of(event).ifPresent(context.terminal()::printJson);
-  }
-
-  static LogView text(CommandContext context) {
-    return new Text(context);
+  LogView(CommandContext context, boolean json) {
+    this.terminal = context.terminal();
+    this.timeFormat = context.times();
+    this.findings = new LiveFindings(context);
+    this.json = json;
   }
 
   /**
@@ -27,7 +30,7 @@ public interface LogView {
    *
    * @param runId omitted if null
    */
-  static String line(TimeFormat timeFormat, LogLine line, @Nullable String runId) {
+  public static String line(TimeFormat timeFormat, LogLine line, @Nullable String runId) {
     return String.format(
         Locale.ROOT,
         "%s %-5s %-9s %s%s",
@@ -38,56 +41,44 @@ public interface LogView {
         Words.safe(line.message().stripTrailing()));
   }
 
-  final class Text implements LogView {
-    private final TerminalOutput terminal;
-    private final TimeFormat timeFormat;
-    private final LiveFindings findings;
-    private boolean lost;
-
-    Text(CommandContext context) {
-      this.terminal = context.terminal();
-      this.timeFormat = context.times();
-      this.findings = new LiveFindings(context);
+  void show(StreamEvent event) {
+    if (json) {
+      StreamEventJsonLines.of(event).ifPresent(terminal::printJson);
+    } else if (event instanceof StreamEvent.Log log) {
+      terminal.print(styled(log.line()));
+    } else if (event instanceof StreamEvent.Change change) {
+      terminal.print(change(change.change()));
+    } else if (event instanceof StreamEvent.Point point) {
+      findings.show(point.metric(), () -> {});
+    } else if (event instanceof StreamEvent.Unknown unknown) {
+      terminal.print(unknown.text());
+    } else if (event instanceof StreamEvent.Gap) {
+      terminal.notice("-- some lines are missing here --");
+    } else if (event instanceof StreamEvent.Reset) {
+      terminal.notice("-- the stream started again; some lines may be missing or repeated --");
+    } else if (event instanceof StreamEvent.Disconnected broken && !lost) {
+      lost = true;
+      terminal.notice("-- connection lost (" + Words.safe(broken.why()) + "); reconnecting --");
+    } else if (event instanceof StreamEvent.Connected && lost) {
+      lost = false;
+      terminal.notice("-- reconnected --");
     }
+  }
 
-    @Override
-    public void show(StreamEvent event) {
-      if (event instanceof StreamEvent.Log log) {
-        terminal.print(styled(log.line()));
-      } else if (event instanceof StreamEvent.Change change) {
-        terminal.print(change(change.change()));
-      } else if (event instanceof StreamEvent.Point point) {
-        findings.show(point.metric(), () -> {});
-      } else if (event instanceof StreamEvent.Unknown unknown) {
-        terminal.print(unknown.text());
-      } else if (event instanceof StreamEvent.Gap) {
-        terminal.notice("-- some lines are missing here --");
-      } else if (event instanceof StreamEvent.Reset) {
-        terminal.notice("-- the stream started again; some lines may be missing or repeated --");
-      } else if (event instanceof StreamEvent.Disconnected broken && !lost) {
-        lost = true;
-        terminal.notice("-- connection lost (" + Words.safe(broken.why()) + "); reconnecting --");
-      } else if (event instanceof StreamEvent.Connected && lost) {
-        lost = false;
-        terminal.notice("-- reconnected --");
-      }
-    }
+  private String styled(LogLine line) {
+    String text = line(timeFormat, line, line.runId());
+    return switch (line.level()) {
+      case "ERROR", "WARN" -> terminal.style().alarm(text);
+      case "DEBUG" -> terminal.style().dim(text);
+      default -> text;
+    };
+  }
 
-    private String styled(LogLine line) {
-      String text = line(timeFormat, line, line.runId());
-      return switch (line.level()) {
-        case "ERROR", "WARN" -> terminal.style().alarm(text);
-        case "DEBUG" -> terminal.style().dim(text);
-        default -> text;
-      };
-    }
-
-    private String change(RunChange change) {
-      return "run %s is %s%s"
-          .formatted(
-              Words.printable(change.runId()),
-              RunText.state(change.state(), change.reason(), terminal.style()),
-              RunText.restart(change));
-    }
+  private String change(RunChange change) {
+    return "run %s is %s%s"
+        .formatted(
+            Words.printable(change.runId()),
+            RunText.state(change.state(), change.reason(), terminal.style()),
+            RunText.restart(change));
   }
 }

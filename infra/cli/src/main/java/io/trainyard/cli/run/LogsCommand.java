@@ -3,6 +3,7 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.JsonLinesCommand;
+import io.trainyard.cli.command.ListCommand;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.EventStream;
@@ -36,9 +37,9 @@ public final class LogsCommand extends JsonLinesCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    ListLimit.check(limit);
+    ListCommand.checkLimit(limit);
     TrainyardClient client = context.client();
-    LogView view = json ? LogView.json(context) : LogView.text(context);
+    LogView view = new LogView(context, json);
     if (run == null) {
       followCluster(client, view);
       return ExitCode.OK;

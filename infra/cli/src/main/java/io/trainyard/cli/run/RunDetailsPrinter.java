@@ -1,6 +1,5 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
@@ -27,8 +26,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the state of a run, its {@link RunFacts}, its confusion matrix and its attempts. */
-final class RunDetailsPrinter {
+/**
+ * Prints the state of a run, its {@link RunFacts}, its confusion matrix and its attempts.
+ *
+ * @param dataset the name of its dataset
+ * @param assessment null without a result
+ */
+record RunDetailsPrinter(
+    RunView run,
+    TerminalOutput terminal,
+    TimeFormat timeFormat,
+    String dataset,
+    @Nullable Assessment assessment) {
   private static final int LABEL_WIDTH = 12;
   private static final int MAX_CLASSES_IN_MATRIX = 20;
 
@@ -41,25 +50,6 @@ final class RunDetailsPrinter {
           "latest",
           RunFacts.Group.FILES,
           "files");
-
-  private final RunView run;
-  private final TerminalOutput terminal;
-  private final TimeFormat timeFormat;
-  private final String dataset;
-  private final @Nullable Assessment assessment;
-
-  /**
-   * @param dataset the name of its dataset
-   * @param assessment null without a result
-   */
-  RunDetailsPrinter(
-      RunView run, CommandContext context, String dataset, @Nullable Assessment assessment) {
-    this.run = run;
-    this.dataset = dataset;
-    this.assessment = assessment;
-    this.terminal = context.terminal();
-    this.timeFormat = context.times();
-  }
 
   void print() {
     terminal.printField(

@@ -3,7 +3,6 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.RunChanges;
@@ -19,14 +18,12 @@ public final class RunExtras {
         .map(RunChanges::effect);
   }
 
-  /** Reports a failure, unless the master is only too old for the request. */
+  /** Prints a failure as a notice, and then returns empty. */
   static <T> Optional<T> of(CommandContext context, String what, Function<RunsClient, T> request) {
     try {
       return Optional.of(request.apply(context.client().runs()));
     } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.NOT_FOUND) {
-        context.terminal().notice(Words.safe("Cannot load " + what + ": " + e.getMessage()));
-      }
+      context.terminal().notice(Words.safe("Cannot load " + what + ": " + e.getMessage()));
       return Optional.empty();
     }
   }

@@ -76,7 +76,7 @@ public final class RunListCommand extends ListCommand {
 
   @Override
   public Integer call() {
-    ListLimit.check(limit);
+    checkLimit(limit);
     TrainyardClient client = context.client();
     RunList runs = mine ? RunLookup.listOwn(client, query()) : client.runs().list(query());
     List<SearchView> folded =

@@ -53,7 +53,7 @@ public final class RunShowCommand extends ClusterCommand {
         view,
         result == null ? network.map(RunNetwork::findings).orElse(List.of()) : List.of(),
         effect.orElse(null));
-    new RunDetailsPrinter(view, context, dataset, assessment).print();
+    new RunDetailsPrinter(view, context.terminal(), context.times(), dataset, assessment).print();
     String unit = view.script() == null ? "iteration " : "step ";
     network.filter(known -> !known.layers().isEmpty()).ifPresent(known -> printLayers(known, unit));
     return ExitCode.OK;

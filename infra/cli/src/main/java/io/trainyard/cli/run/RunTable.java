@@ -30,19 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table of runs, in which a search can stand for its trials. */
-final class RunTable {
+record RunTable(List<Row> rows, DatasetNames datasets) {
   private static final int PRIORITY_COLUMN = 4;
 
-  private final List<Row> rows;
-  private final DatasetNames datasets;
-
-  private record Row(
-      Instant submittedAt, int priority, @Nullable String submittedBy, List<String> cells) {}
-
-  private RunTable(List<Row> rows, DatasetNames datasets) {
-    this.rows = rows;
-    this.datasets = datasets;
-  }
+  record Row(Instant submittedAt, int priority, @Nullable String submittedBy, List<String> cells) {}
 
   static RunTable of(List<RunView> runs, DatasetNames datasets) {
     return new RunTable(runs.stream().map(run -> row(run, datasets)).toList(), datasets);

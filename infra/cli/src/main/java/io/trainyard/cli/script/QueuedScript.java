@@ -40,9 +40,9 @@ public record QueuedScript(
     RunView submit() throws IOException;
   }
 
-  /** Returns the script's exit code, or 1 if it has none that tells of the failure. */
+  /** Returns the script's exit code, or 1 if the run failed without a non-zero one. */
   public int run(Submitter submitter) throws IOException, InterruptedException {
-    try (var notice = InterruptionNotice.install(context.terminal(), false, "run")) {
+    try (var notice = new InterruptionNotice(context.terminal(), false, "run")) {
       RunView run = submitter.submit();
       List<String> hints =
           List.of(
@@ -60,7 +60,7 @@ public record QueuedScript(
     }
   }
 
-  /** Outlasts any outage, as the script does. */
+  /** Has no time limit, because the script also keeps running while the cluster is unreachable. */
   private RunView follow(RunView run) throws InterruptedException {
     try (var follower =
         new RunFollower(

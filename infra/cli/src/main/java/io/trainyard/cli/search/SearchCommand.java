@@ -2,7 +2,6 @@ package io.trainyard.cli.search;
 
 import static io.trainyard.cli.command.ClusterCommand.JSON_HELP;
 
-import io.trainyard.cli.cluster.OneWorkerNotice;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.CommandGroup;
 import io.trainyard.cli.run.LearningRateWarning;
@@ -68,9 +67,9 @@ public final class SearchCommand implements Callable<Integer> {
     TerminalOutput output = context.terminal();
     LearningRateWarning.print(SearchOptions.checked(wanted).highestLearningRate(), output);
     boolean showsBar = output.interactive() && !json;
-    try (InterruptionNotice notice = InterruptionNotice.install(output, showsBar, "search")) {
+    try (InterruptionNotice notice = new InterruptionNotice(output, showsBar, "search")) {
       TrainyardClient client = context.ensureUp(json);
-      OneWorkerNotice.of(options.workers(), context.cluster()).ifPresent(output::notice);
+      context.cluster().oneWorkerNotice(options.workers()).ifPresent(output::notice);
       SearchView search = submit(client, wanted);
       List<String> hints = hints(search);
       notice.submitted("Search " + search.searchId() + " continues.", hints);
@@ -94,7 +93,7 @@ public final class SearchCommand implements Callable<Integer> {
 
   private SearchView submit(TrainyardClient client, SearchRequest wanted)
       throws InterruptedException {
-    PreparationView view = PreparationView.of(context.terminal(), json);
+    PreparationView view = new PreparationView(context.terminal(), json);
     String dataset = new DatasetPreparation(client.datasets(), view).prepare(wanted.dataset());
     return client.searches().submit(options.request(dataset));
   }

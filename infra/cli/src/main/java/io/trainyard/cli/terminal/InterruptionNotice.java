@@ -1,8 +1,6 @@
 package io.trainyard.cli.terminal;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
@@ -12,29 +10,19 @@ import java.util.stream.Stream;
 public final class InterruptionNotice implements AutoCloseable {
   private final TerminalOutput terminal;
   private final boolean barOnTerminal;
-  private final AtomicReference<List<String>> lines;
-  private final ShutdownHook hook;
-
-  private InterruptionNotice(
-      TerminalOutput terminal, boolean barOnTerminal, String beforeSubmission) {
-    this.terminal = terminal;
-    this.barOnTerminal = barOnTerminal;
-    this.lines = new AtomicReference<>(List.of(beforeSubmission));
-    this.hook = new ShutdownHook("interruption", this::printNotice);
-  }
+  private final ShutdownHook hook = new ShutdownHook("interruption", this::printNotice);
+  private volatile List<String> lines;
 
   /**
    * Installs the notice.
    *
    * @param what is submitted, such as {@code run}
    */
-  public static InterruptionNotice install(
-      TerminalOutput terminal, boolean barOnTerminal, String what) {
-    InterruptionNotice notice =
-        new InterruptionNotice(
-            terminal, barOnTerminal, "Interrupted before a " + what + " was submitted.");
-    notice.hook.install();
-    return notice;
+  public InterruptionNotice(TerminalOutput terminal, boolean barOnTerminal, String what) {
+    this.terminal = terminal;
+    this.barOnTerminal = barOnTerminal;
+    this.lines = List.of("Interrupted before a " + what + " was submitted.");
+    hook.install();
   }
 
   /**
@@ -44,7 +32,7 @@ public final class InterruptionNotice implements AutoCloseable {
    * @param hints how to follow and cancel it
    */
   public void submitted(String continues, List<String> hints) {
-    lines.set(Stream.concat(Stream.of(continues), hints.stream()).toList());
+    lines = Stream.concat(Stream.of(continues), hints.stream()).toList();
   }
 
   /** Removes the notice, because nothing is followed any more. */
@@ -59,6 +47,6 @@ public final class InterruptionNotice implements AutoCloseable {
     }
     // The progress bar must not overwrite the notice.
     terminal.close();
-    Objects.requireNonNull(lines.get()).forEach(terminal::notice);
+    lines.forEach(terminal::notice);
   }
 }

@@ -18,7 +18,7 @@ public final class HyperparameterText {
         .collect(Collectors.joining("; "));
   }
 
-  /** Such as {@code learning rate}. A newer cluster may have keys that this program lacks. */
+  /** Returns a text such as {@code learning rate}, or the key if the catalog lacks it. */
   public static String name(String key) {
     return HyperparameterCatalog.find(key)
         .map(known -> known.label(Locale.ROOT).toLowerCase(Locale.ROOT))

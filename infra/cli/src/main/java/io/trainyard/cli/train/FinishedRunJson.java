@@ -1,7 +1,6 @@
 package io.trainyard.cli.train;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
@@ -30,20 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param estimatedSpeedUp as in the result; omitted if no other computer has helped
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonPropertyOrder({
-  "event",
-  "runId",
-  "state",
-  "model",
-  "encoder",
-  "epochs",
-  "attempts",
-  "testAccuracy",
-  "testErrors",
-  "imagesPerSecond",
-  "modelId",
-  "error"
-})
 record FinishedRunJson(
     String event,
     String runId,
@@ -53,10 +38,10 @@ record FinishedRunJson(
     int epochs,
     int attempts,
     @Nullable Double testAccuracy,
+    @Nullable NumberErrors testErrors,
     @Nullable Double imagesPerSecond,
     @Nullable String modelId,
     @Nullable RunError error,
-    @Nullable NumberErrors testErrors,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings,
     @Nullable Improvement improvement,
     RunChanges.@Nullable Effect effect,
@@ -76,10 +61,10 @@ record FinishedRunJson(
         result == null ? run.training().hyperparameters().epochs() : result.epochs(),
         run.attempt(),
         Score.accuracyOf(run.testScore()),
+        errors == null ? null : errors.withoutPoints(),
         result == null ? null : result.imagesPerSecond(),
         result == null ? null : result.modelId(),
         succeeded ? null : errorOf(run),
-        errors == null ? null : errors.withoutPoints(),
         result == null ? List.of() : result.findings(),
         improvement,
         effect,

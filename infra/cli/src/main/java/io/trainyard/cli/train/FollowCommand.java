@@ -43,7 +43,7 @@ public abstract class FollowCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
       RunView parent = findRun();
       if (parent.script() != null) {
-        return QueuedScript.of(context, how.json(), how.detach())
+        return QueuedScript.of(context, how.json, how.detach)
             .run(() -> context.client().runs().retry(parent.runId()));
       }
       return new SubmitAndFollow(context, how)

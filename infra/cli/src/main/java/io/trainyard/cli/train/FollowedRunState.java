@@ -1,6 +1,8 @@
 package io.trainyard.cli.train;
 
+import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
@@ -12,6 +14,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,6 +75,36 @@ record FollowedRunState(
     return this;
   }
 
+  /**
+   * The progress bar, which is always narrower than the terminal, so that it does not wrap.
+   *
+   * @param unicode whether the terminal can show block characters
+   */
+  String bar(int width, boolean unicode) {
+    String start = "epoch " + Math.max(1, epoch) + "/" + epochs + " ";
+    return ProgressBar.line(start, fraction(), details(), width, unicode);
+  }
+
+  /** The details, most important first. */
+  private List<String> details() {
+    List<String> details = new ArrayList<>();
+
+    if (loss != null) {
+      details.add("loss " + QuantityFormat.loss(loss));
+    }
+    timeLeft().ifPresent(left -> details.add("ETA " + QuantityFormat.clock(left)));
+    limit().ifPresent(details::add);
+
+    if (validationScore != null) {
+      details.add("validation " + ScoreText.value(validationScore));
+    }
+    if (imagesPerSecond > 0) {
+      details.add(speed());
+      contributions().ifPresent(text -> details.add("(" + text + ")"));
+    }
+    return details;
+  }
+
   /** The speed, with the number of workers if there are several. */
   String speed() {
     return QuantityFormat.rate(imagesPerSecond)
@@ -91,7 +124,7 @@ record FollowedRunState(
         .map(limit -> "limited by " + Words.safe(ComputerSentences.PLAIN.cause(limit)));
   }
 
-  /** Is short enough for a progress line: {@code 7,100 + 6,900, 6 % exchanging}. */
+  /** Returns a text that fits a progress line: {@code 7,100 + 6,900, 6 % exchanging}. */
   private static String brief(RunWorkers workers) {
     String exchanging = NumberFormats.ENGLISH.percent(workers.exchangeShare()) + " exchanging";
     if (workers.speeds().size() > ComputerSentences.FEW) {

@@ -7,52 +7,28 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.StoreAnswer;
 
 /** Shows what happens before a run or a search exists. */
-public interface PreparationView {
-  void step(String sentence);
-
-  void warning(String sentence);
-
-  void stored(StoreAnswer dataset);
-
-  static PreparationView of(TerminalOutput terminal, boolean json) {
-    return json ? new Json(terminal) : new Text(terminal);
+public record PreparationView(TerminalOutput terminal, boolean json) {
+  void step(String sentence) {
+    print("step", sentence, Words.safe(sentence));
   }
 
-  record Text(TerminalOutput terminal) implements PreparationView {
-    @Override
-    public void step(String sentence) {
-      print(Words.safe(sentence));
-    }
-
-    @Override
-    public void warning(String sentence) {
-      print(terminal.style().alarm(Words.safe(sentence)));
-    }
-
-    @Override
-    public void stored(StoreAnswer dataset) {
-      DatasetText.stored(dataset).forEach(this::print);
-    }
-
-    private void print(String text) {
-      terminal.printWrapped(text, 0);
-    }
+  void warning(String sentence) {
+    print("warning", sentence, terminal.style().alarm(Words.safe(sentence)));
   }
 
-  record Json(TerminalOutput terminal) implements PreparationView {
-    @Override
-    public void step(String sentence) {
-      terminal.printJson(StreamEventJsonLines.bare("step").put("message", sentence));
-    }
-
-    @Override
-    public void warning(String sentence) {
-      terminal.printJson(StreamEventJsonLines.bare("warning").put("message", sentence));
-    }
-
-    @Override
-    public void stored(StoreAnswer dataset) {
+  void stored(StoreAnswer dataset) {
+    if (json) {
       terminal.printJson(StreamEventJsonLines.named("dataset", dataset));
+    } else {
+      DatasetText.stored(dataset).forEach(line -> terminal.printWrapped(line, 0));
+    }
+  }
+
+  private void print(String event, String sentence, String styled) {
+    if (json) {
+      terminal.printJson(StreamEventJsonLines.bare(event).put("message", sentence));
+    } else {
+      terminal.printWrapped(styled, 0);
     }
   }
 }

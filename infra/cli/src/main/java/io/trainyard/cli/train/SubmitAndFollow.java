@@ -1,7 +1,6 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.run.RunExtras;
 import io.trainyard.cli.terminal.InterruptionNotice;
@@ -18,13 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 
 /** Submits a run and follows it to its end, unless the user chose {@code --detach}. */
 final class SubmitAndFollow {
-  private static final Duration LINE_INTERVAL = Duration.ofSeconds(5);
+
   private static final Duration CONTACT_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration TICK = Duration.ofMillis(200);
   private static final int TICKS_PER_POLL = 3;
@@ -39,7 +37,7 @@ final class SubmitAndFollow {
   }
 
   /**
-   * @param compares whether to end with how the model compares with that of the run's parent
+   * @param compares whether to print a comparison with the model of the parent run at the end
    */
   SubmitAndFollow(CommandContext context, FollowOptions options, boolean compares) {
     this.compares = compares;
@@ -92,7 +90,7 @@ final class SubmitAndFollow {
 
   /** Starts the cluster if necessary, and submits a run whose settings have been checked. */
   int runStartingCluster(RunSubmitter submitter) throws InterruptedException {
-    return run(submitter, () -> context.ensureUp(options.json()));
+    return run(submitter, () -> context.ensureUp(options.json));
   }
 
   /**
@@ -113,13 +111,13 @@ final class SubmitAndFollow {
   private int run(RunSubmitter submitter, Supplier<TrainyardClient> cluster)
       throws InterruptedException {
     try (InterruptionNotice notice =
-        InterruptionNotice.install(context.terminal(), showsBar(), "run")) {
+        new InterruptionNotice(context.terminal(), showsBar(), "run")) {
       TrainyardClient client = cluster.get();
-      PreparationView preparation = PreparationView.of(context.terminal(), options.json());
+      PreparationView preparation = new PreparationView(context.terminal(), options.json);
       TrainingView view = view();
       RunView run = announce(submitter.submit(client, preparation), view, notice);
-      if (options.detach()) {
-        if (!options.json()) {
+      if (options.detach) {
+        if (!options.json) {
           hints(run).forEach(context.terminal()::print);
         }
         return ExitCode.OK;
@@ -144,22 +142,19 @@ final class SubmitAndFollow {
 
   /** Shows only the result, because the run's earlier events would read like a restart. */
   int stop(String runId) throws InterruptedException {
-    if (options.json()) {
+    if (options.json) {
       return run((client, view) -> client.runs().stop(runId));
     }
     context.client().runs().stop(runId);
     context.terminal().print("Run " + runId + " stops early. Its model is kept and tested.");
-    if (options.detach()) {
+    if (options.detach) {
       return ExitCode.OK;
     }
     try (RunFollower follower =
         new RunFollower(context.client(), runId, event -> {}, CONTACT_TIMEOUT)) {
-      Optional<RunView> ended = Optional.empty();
-      while (ended.isEmpty()) {
-        ended = follower.awaitEnd(CONTACT_TIMEOUT);
-      }
-      view().finished(ended.get(), null, null);
-      return ended.get().state() == RunState.SUCCEEDED ? ExitCode.OK : ExitCode.SOFTWARE;
+      RunView ended = follower.awaitEnd();
+      view().finished(ended, null, null);
+      return ended.state() == RunState.SUCCEEDED ? ExitCode.OK : ExitCode.SOFTWARE;
     }
   }
 
@@ -198,7 +193,7 @@ final class SubmitAndFollow {
           failure.ifPresent(context.terminal()::notice);
           warned = failure.isPresent();
         }
-        if (!options.json() && tick % TICKS_PER_WORKER_CHECK == 0 && !progress.isBeforeTraining()) {
+        if (!options.json && tick % TICKS_PER_WORKER_CHECK == 0 && !progress.isBeforeTraining()) {
           poll(client, run.runId()).ifPresent(progress::polledComputers);
         }
         progress.tick();
@@ -230,27 +225,18 @@ final class SubmitAndFollow {
   }
 
   private boolean showsBar() {
-    return context.terminal().interactive() && !options.json();
+    return context.terminal().interactive() && !options.json;
   }
 
   private TrainingView view() {
     TerminalOutput terminal = context.terminal();
-    if (options.json()) {
+    if (options.json) {
       return new TrainingJsonView(terminal);
     }
     TrainingProgressView progress =
         showsBar()
-            ? TrainingProgressView.bar(terminal, System::nanoTime)
-            : TrainingProgressView.lines(terminal, LINE_INTERVAL, System::nanoTime);
-    TrainResultPrinter summary =
-        new TrainResultPrinter(
-            terminal,
-            (run, result) -> AssessmentPrinter.of(context, run, result),
-            context.cluster()::memoryBytes);
-    return new TrainingTextView(context, progress, summary, this::datasetName);
-  }
-
-  private String datasetName(RunView run) {
-    return context.datasetNames(Stream.of(run.training().dataset())).of(run);
+            ? new TrainingProgressView.Bar(terminal)
+            : new TrainingProgressView.Lines(terminal);
+    return new TrainingTextView(context, progress);
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.cluster.OneWorkerNotice;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.dataset.DataFile;
@@ -60,7 +59,7 @@ public final class TrainCommand implements Callable<Integer> {
       dataset = sameVersion(client, dataset, client.runs().find(firstRunId).datasetId());
     }
     TaskRequest request = options.request(dataset);
-    OneWorkerNotice.of(request.workers(), context.cluster()).ifPresent(context.terminal()::notice);
+    context.cluster().oneWorkerNotice(request.workers()).ifPresent(context.terminal()::notice);
     ModelType model = wanted.model();
     SubmitAnswer accepted =
         model == null ? client.runs().submit(request) : client.runs().submit(model, request);
@@ -79,7 +78,7 @@ public final class TrainCommand implements Callable<Integer> {
     if (file == null) {
       return new DatasetPreparation(client.datasets(), view).prepare(wanted.spec().dataset());
     }
-    StoreAnswer stored = file.add(context, how.json(), wanted.spec().hyperparameters().trees());
+    StoreAnswer stored = file.add(context, how.json, wanted.spec().hyperparameters().trees());
     view.stored(stored);
     if (stored.earlierVersion() != null) {
       context

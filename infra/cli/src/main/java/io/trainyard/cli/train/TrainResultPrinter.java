@@ -1,8 +1,8 @@
 package io.trainyard.cli.train;
 
+import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.RunText;
-import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
@@ -12,38 +12,27 @@ import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
-import java.util.OptionalLong;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Prints the last lines of {@code trainyard train}.
- *
- * @param verdict loads what there is to say about the model of a run
- * @param clusterBytes current memory of the local cluster; empty if there is none
- */
-record TrainResultPrinter(
-    TerminalOutput output,
-    BiFunction<RunView, RunResult, AssessmentPrinter> verdict,
-    Supplier<OptionalLong> clusterBytes) {
+/** Prints the last lines of {@code trainyard train}. */
+record TrainResultPrinter(CommandContext context) {
   private static final int LABEL_WIDTH = "Model: ".length();
 
   void print(RunView run) {
     RunResult result = run.result();
     if (result == null) {
       sentence(ending(run));
-      output.print("Log:   trainyard logs " + run.runId());
+      context.terminal().print("Log:   trainyard logs " + run.runId());
     } else {
       result(run, result);
     }
-    clusterBytes.get().ifPresent(bytes -> sentence(memory(bytes)));
+    context.cluster().memoryBytes().ifPresent(bytes -> sentence(memory(bytes)));
   }
 
   private void result(RunView run, RunResult result) {
     TrainingSentences text = new TrainingSentences(Sentences.PLAIN, run);
-    sentence("Run " + run.runId() + " " + output.style().state(run.state()) + ".");
-    verdict.apply(run, result).print();
+    sentence("Run " + run.runId() + " " + context.terminal().style().state(run.state()) + ".");
+    AssessmentPrinter.of(context, run, result).print();
     if (!run.training().hyperparameters().additional().isEmpty()) {
       labelled("Also:  " + HyperparameterText.of(run.training().hyperparameters().additional()));
     }
@@ -63,7 +52,7 @@ record TrainResultPrinter(
   private String ending(RunView run) {
     RunError error = run.error();
     String why = error == null ? run.reason() : error.message() + " (" + error.code() + ")";
-    return "Run " + run.runId() + " " + RunText.state(run.state(), why, output.style());
+    return "Run " + run.runId() + " " + RunText.state(run.state(), why, context.terminal().style());
   }
 
   private static String memory(long bytes) {
@@ -73,10 +62,10 @@ record TrainResultPrinter(
   }
 
   private void sentence(String text) {
-    output.printWrapped(text, 0);
+    context.terminal().printWrapped(text, 0);
   }
 
   private void labelled(String text) {
-    output.printWrapped(text, LABEL_WIDTH);
+    context.terminal().printWrapped(text, LABEL_WIDTH);
   }
 }

@@ -29,11 +29,6 @@ final class TrainingJsonView implements TrainingView {
   }
 
   @Override
-  public void tick(FollowedRunState now) {
-    // Programs do not need updates without an event.
-  }
-
-  @Override
   public void polled(RunView run) {
     EncoderStep step = EncoderStep.of(run).orElse(null);
     if (step != null && !step.equals(shownStep)) {

@@ -3,7 +3,6 @@ package io.trainyard.cli.train;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /** Shows the progress within an epoch, and before the first one. For one thread. */
 interface TrainingProgressView {
@@ -12,34 +11,24 @@ interface TrainingProgressView {
   void show(EncoderStep step);
 
   /** Removes the bar before the next line of text is printed. */
-  void clear();
+  default void clear() {}
 
   /** A progress bar that is redrawn at most ten times a second. */
-  static TrainingProgressView bar(TerminalOutput terminal, LongSupplier nanos) {
-    return new Bar(terminal, new Pace(Duration.ofMillis(100), nanos));
-  }
-
-  /** A new line at most once per interval. */
-  static TrainingProgressView lines(TerminalOutput terminal, Duration pace, LongSupplier nanos) {
-    return new Lines(terminal, new Pace(pace, nanos));
-  }
-
   final class Bar implements TrainingProgressView {
     private final TerminalOutput terminal;
-    private final Pace pace;
+    private final Throttle throttle = new Throttle(Duration.ofMillis(100));
     private boolean drawn;
 
-    Bar(TerminalOutput terminal, Pace pace) {
+    Bar(TerminalOutput terminal) {
       this.terminal = terminal;
-      this.pace = pace;
     }
 
     @Override
     public void show(FollowedRunState now) {
-      if (drawn && !pace.isDue()) {
+      if (drawn && !throttle.isDue()) {
         return;
       }
-      String line = ProgressBarLine.of(now, terminal.width().getAsInt(), terminal.unicode());
+      String line = now.bar(terminal.width().getAsInt(), terminal.unicode());
       terminal.redraw(line);
       drawn = true;
     }
@@ -59,20 +48,20 @@ interface TrainingProgressView {
     }
   }
 
+  /** Prints a new line at most every five seconds. */
   final class Lines implements TrainingProgressView {
     private final TerminalOutput terminal;
-    private final Pace pace;
+    private final Throttle throttle = new Throttle(Duration.ofSeconds(5));
     private long shown;
 
-    Lines(TerminalOutput terminal, Pace pace) {
+    Lines(TerminalOutput terminal) {
       this.terminal = terminal;
-      this.pace = pace;
     }
 
     @Override
     public void show(FollowedRunState now) {
       Double loss = now.loss();
-      if (loss == null || now.iteration() == shown || !pace.isDue()) {
+      if (loss == null || now.iteration() == shown || !throttle.isDue()) {
         return;
       }
       shown = now.iteration();
@@ -90,31 +79,23 @@ interface TrainingProgressView {
 
     @Override
     public void show(EncoderStep step) {
-      if (pace.isDue()) {
+      if (throttle.isDue()) {
         terminal.print(step.line());
       }
-    }
-
-    @Override
-    public void clear() {
-      // Printed lines stay.
     }
   }
 
   /** Limits updates to one per interval. */
-  final class Pace {
+  final class Throttle {
     private final long interval;
-    private final LongSupplier nanos;
-    private long last;
+    private long last = System.nanoTime();
 
-    Pace(Duration interval, LongSupplier nanos) {
+    Throttle(Duration interval) {
       this.interval = interval.toNanos();
-      this.nanos = nanos;
-      this.last = nanos.getAsLong();
     }
 
     boolean isDue() {
-      long now = nanos.getAsLong();
+      long now = System.nanoTime();
       if (now - last < interval) {
         return false;
       }

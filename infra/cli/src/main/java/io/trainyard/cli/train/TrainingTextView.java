@@ -8,7 +8,6 @@ import io.trainyard.cli.run.RunText;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
-import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
@@ -21,6 +20,7 @@ import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.ComputerWork;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.PlainRunReasons;
@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 final class TrainingTextView implements TrainingView {
@@ -48,12 +48,10 @@ final class TrainingTextView implements TrainingView {
   private static final int INDENT = 2;
   private static final int MANY_EPOCHS = 20;
 
+  private final CommandContext context;
   private final TerminalOutput terminal;
-  private final TimeFormat timeFormat;
   private final TrainingProgressView progress;
-  private final TrainResultPrinter summary;
   private final LiveFindings findings;
-  private final Function<RunView, String> datasetName;
   private final Set<String> said = new HashSet<>();
   private boolean lost;
   private boolean polled;
@@ -65,17 +63,11 @@ final class TrainingTextView implements TrainingView {
   private boolean trees;
   private ScoreMetric metric = ScoreMetric.ACCURACY;
 
-  TrainingTextView(
-      CommandContext context,
-      TrainingProgressView progress,
-      TrainResultPrinter summary,
-      Function<RunView, String> datasetName) {
+  TrainingTextView(CommandContext context, TrainingProgressView progress) {
+    this.context = context;
     this.terminal = context.terminal();
-    this.timeFormat = context.times();
     this.findings = new LiveFindings(context);
     this.progress = progress;
-    this.summary = summary;
-    this.datasetName = datasetName;
   }
 
   @Override
@@ -85,22 +77,23 @@ final class TrainingTextView implements TrainingView {
       line(Words.safe(choice.reason()));
     }
     polled = run.work().encoder().isPresent();
-    folds = run.training().hyperparameters().folds();
+    Hyperparameters settings = run.training().hyperparameters();
+    folds = settings.folds();
     metric = run.scoreMetric();
-    trees = run.training().hyperparameters().trees();
+    trees = settings.trees();
     Lineage parent = run.parent();
     line(
         "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
             .formatted(
                 terminal.style().bold(run.runId()),
                 ModelNames.PLAIN.of(run),
-                Words.safe(datasetName.apply(run)),
-                TimeText.secondsOf(run.training().hyperparameters()) > 0
-                    ? "for " + TimeText.in(run.training().hyperparameters().additional())
-                    : QuantityFormat.count(run.training().hyperparameters().epochs(), "epoch"),
-                run.training().hyperparameters().batchSize(),
-                QuantityFormat.number(run.training().hyperparameters().learningRate()),
-                run.training().hyperparameters().seed(),
+                Words.safe(context.datasetNames(Stream.of(run.training().dataset())).of(run)),
+                TimeText.secondsOf(settings) > 0
+                    ? "for " + TimeText.in(settings.additional())
+                    : QuantityFormat.count(settings.epochs(), "epoch"),
+                settings.batchSize(),
+                QuantityFormat.number(settings.learningRate()),
+                settings.seed(),
                 parent == null ? "" : ", " + RunFacts.parent(parent, Sentences.PLAIN)));
     // The live stream starts with the submission, so it would seem to queue the run again.
     if (run.state() != RunState.STARTING) {
@@ -176,7 +169,7 @@ final class TrainingTextView implements TrainingView {
   public void finished(
       RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect) {
     progress.clear();
-    summary.print(run);
+    new TrainResultPrinter(context).print(run);
     if (improvement == null && effect != null) {
       terminal.print("");
       new AdvicePrinter(terminal, run).effect(effect);
@@ -257,7 +250,7 @@ final class TrainingTextView implements TrainingView {
   }
 
   private void loud(LogLine log) {
-    line(terminal.style().alarm(LogView.line(timeFormat, log, null)));
+    line(terminal.style().alarm(LogView.line(context.times(), log, null)));
   }
 
   private void connection(StreamEvent event) {

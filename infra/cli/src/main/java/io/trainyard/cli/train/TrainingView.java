@@ -14,12 +14,14 @@ interface TrainingView {
   void event(StreamEvent event, FollowedRunState now);
 
   /** Called regularly while no event arrives. */
-  void tick(FollowedRunState now);
+  default void tick(FollowedRunState now) {}
 
-  /** Is called regularly for a run with an encoder until its first iteration, as no events come. */
+  /** Called regularly while an encoder is prepared, because that step sends no events. */
   void polled(RunView run);
 
-  /** Is called every few seconds during the training, for what no event says of its computers. */
+  /**
+   * Called every few seconds during the training, because no event describes the run's computers.
+   */
   default void polledComputers(RunView run) {}
 
   void finished(RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect);

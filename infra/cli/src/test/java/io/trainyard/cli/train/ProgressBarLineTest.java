@@ -23,7 +23,7 @@ class ProgressBarLineTest {
 
   @Test
   void showsAllDetailsOnAWideTerminal() {
-    assertThat(ProgressBarLine.of(HALF, 120, false))
+    assertThat(HALF.bar(120, false))
         .isEqualTo(
             "epoch 1/2 [##############..............]  50 %  loss 0.2500  ETA 0:11"
                 + "  validation 97.12 %  5,230 items/s");
@@ -34,12 +34,11 @@ class ProgressBarLineTest {
     List<WorkerSpeed> speeds = List.of(new WorkerSpeed("a", 2700), new WorkerSpeed("b", 2530));
     FollowedRunState two = HALF.after(withWorkers(2, RunWorkers.unlimited(2, 0.061, speeds)));
 
-    assertThat(ProgressBarLine.of(two.after(withWorkers(2, null)), 160, false))
+    assertThat(two.after(withWorkers(2, null)).bar(160, false))
         .endsWith("5,230 items/s on 2 workers  (2,700 + 2,530, 6 % exchanging)");
-    assertThat(ProgressBarLine.of(two.after(withWorkers(3, null)), 160, false))
+    assertThat(two.after(withWorkers(3, null)).bar(160, false))
         .endsWith("5,230 items/s on 3 workers");
-    assertThat(ProgressBarLine.of(two.after(withWorkers(null, null)), 160, false))
-        .endsWith("5,230 items/s");
+    assertThat(two.after(withWorkers(null, null)).bar(160, false)).endsWith("5,230 items/s");
   }
 
   @Test
@@ -48,8 +47,8 @@ class ProgressBarLineTest {
     RunWorkers workers = new RunWorkers(10, 0.2, speeds, Bottleneck.link(), List.of());
     FollowedRunState ten = HALF.after(withWorkers(10, workers));
 
-    assertThat(ProgressBarLine.of(ten, 160, false)).endsWith("on 10 workers  (20 % exchanging)");
-    assertThat(ProgressBarLine.of(ten, 100, false)).contains("limited by the link");
+    assertThat(ten.bar(160, false)).endsWith("on 10 workers  (20 % exchanging)");
+    assertThat(ten.bar(100, false)).contains("limited by the link");
   }
 
   private static StreamEvent withWorkers(@Nullable Integer count, @Nullable RunWorkers workers) {
@@ -78,26 +77,24 @@ class ProgressBarLineTest {
 
   @Test
   void omitsDetailsOnANarrowTerminalAndNeverWraps() {
-    assertThat(ProgressBarLine.of(HALF, 62, false))
+    assertThat(HALF.bar(62, false))
         .isEqualTo("epoch 1/2 [##########..........]  50 %  loss 0.2500  ETA 0:11");
     for (int width = 20; width < 130; width++) {
-      assertThat(ProgressBarLine.of(HALF, width, true)).hasSizeLessThan(width);
+      assertThat(HALF.bar(width, true)).hasSizeLessThan(width);
     }
   }
 
   @Test
   void usesBlockCharactersIfTheTerminalCanShowThem() {
-    assertThat(ProgressBarLine.of(HALF, 100, true)).contains("█").doesNotContain("#");
+    assertThat(HALF.bar(100, true)).contains("█").doesNotContain("#");
   }
 
   @Test
   void showsAHundredPercentOnlyAtTheEnd() {
     FollowedRunState almost = HALF.after(FollowedRunStateTest.iteration(1, 4, 859, 860, 5230));
 
-    assertThat(ProgressBarLine.of(almost, 120, false)).contains(" 99 %");
-    assertThat(
-            ProgressBarLine.of(
-                almost.after(FollowedRunStateTest.iteration(1, 5, 860, 860, 1)), 120, false))
+    assertThat(almost.bar(120, false)).contains(" 99 %");
+    assertThat(almost.after(FollowedRunStateTest.iteration(1, 5, 860, 860, 1)).bar(120, false))
         .contains("100 %");
   }
 }
