@@ -21,12 +21,17 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -41,6 +46,11 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "rehearse", hidden = true, mixinStandardHelpOptions = true)
 public final class RehearseStartupCommand implements Callable<Integer> {
+  private static final int TRAINING_ROWS = 300;
+
+  /** A run waits for a worker without limit, but a build must end. */
+  private static final Duration TRAINING_LIMIT = Duration.ofMinutes(2);
+
   private final Console console;
 
   @Option(names = "--window")
@@ -139,7 +149,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     if (started == ExitCode.OK) {
       useCluster(clientCommands(staged, cluster));
       shown = shows ? new DesktopCommand(staged, cluster).createClassArchive() : ExitCode.OK;
-      TrainingRehearsal.run(clientCommands(staged, cluster), stage);
+      train(clientCommands(staged, cluster), stage);
     }
     // Without the data, the next start has nothing to move.
     int ended = new CommandLine(new DownCommand(staged, cluster)).execute("--purge", "--yes");
@@ -157,6 +167,33 @@ public final class RehearseStartupCommand implements Callable<Integer> {
   private static void useCluster(CommandLine commands) {
     commands.execute("runs");
     commands.execute("dataset", "list");
+  }
+
+  /**
+   * Trains on a small table, so that the archives contain all classes from reading a file to
+   * showing the result. If that fails or takes too long, they only lack some classes.
+   */
+  private static void train(CommandLine commands, Path folder)
+      throws IOException, InterruptedException {
+    String table = Files.write(folder.resolve("rehearsal.csv"), rows()).toString();
+    ExecutorService thread = Executors.newSingleThreadExecutor();
+    thread.execute(() -> commands.execute("train", table, "--label", "large", "--epochs", "3"));
+    thread.shutdown();
+    if (!thread.awaitTermination(TRAINING_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+      thread.shutdownNow();
+    }
+  }
+
+  private static List<String> rows() {
+    SplittableRandom random = new SplittableRandom(1);
+    List<String> rows = new ArrayList<>(List.of("width,height,colour,large"));
+    while (rows.size() <= TRAINING_ROWS) {
+      double width = random.nextDouble();
+      double height = random.nextDouble();
+      String colour = random.nextBoolean() ? "red" : "blue";
+      rows.add(width + "," + height + "," + colour + "," + (width + height > 1 ? "yes" : "no"));
+    }
+    return rows;
   }
 
   private static CommandLine clientCommands(Console console, ChosenCluster cluster) {

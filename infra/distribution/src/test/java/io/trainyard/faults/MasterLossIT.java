@@ -75,7 +75,7 @@ class MasterLossIT extends FaultTest {
   }
 
   private LoadHistory load() {
-    return cluster.client().cluster().loadOfService("master-1");
+    return cluster.client().cluster().loadOfService("master-1", 1);
   }
 
   private static boolean hasNewerCheckpoint(RunView now, RunView before) {

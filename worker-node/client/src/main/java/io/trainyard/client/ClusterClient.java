@@ -82,12 +82,10 @@ public final class ClusterClient {
     return calls.json(Call.of(Route.CLUSTER_EVENTS).query("hours", hours), EventList.class);
   }
 
-  /** The last hour of a service or worker; without samples if its name is unknown. */
-  public LoadHistory loadOfService(String name) {
-    return loadOfService(name, 1);
-  }
-
-  /** The last hours of a service or worker, up to {@link LoadHistory#MAX_HOURS}. */
+  /**
+   * The last hours of a service or worker, up to {@link LoadHistory#MAX_HOURS}. An unknown name has
+   * no samples.
+   */
   public LoadHistory loadOfService(String name, int hours) {
     return calls.json(
         Call.of(Route.CLUSTER_LOAD).query("service", name).query("hours", hours),

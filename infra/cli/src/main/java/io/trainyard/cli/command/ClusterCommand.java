@@ -1,10 +1,8 @@
 package io.trainyard.cli.command;
 
 import io.trainyard.cli.text.Table;
-import io.trainyard.client.DatasetNames;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
@@ -35,10 +33,5 @@ public abstract class ClusterCommand implements Callable<Integer> {
   protected int answer(Object result, Table table, String empty) {
     context.terminal().printList(json, result, table, empty);
     return ExitCode.OK;
-  }
-
-  /** Loads the names of datasets for a table. JSON has their ids, and needs no request for that. */
-  protected DatasetNames datasetNames(Stream<String> references) {
-    return json ? DatasetNames.NONE : context.datasetNames(references);
   }
 }

@@ -25,4 +25,9 @@ public record CommandContext(TerminalOutput terminal, ClusterAccess cluster, Clo
   public DatasetNames datasetNames(Stream<String> references) {
     return DatasetNames.load(client().datasets(), references);
   }
+
+  /** Loads the names of datasets for a table. JSON has their ids, and needs no request for that. */
+  public DatasetNames datasetNames(boolean json, Stream<String> references) {
+    return json ? DatasetNames.NONE : datasetNames(references);
+  }
 }

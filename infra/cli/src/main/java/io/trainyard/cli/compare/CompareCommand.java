@@ -43,7 +43,8 @@ public final class CompareCommand extends ClusterCommand {
             : Comparison.of(context.client().runs(), ids, ModelNames.PLAIN::of);
     TerminalOutput terminal = context.terminal();
     DatasetNames datasets =
-        datasetNames(
+        context.datasetNames(
+            json,
             comparison.differing().stream()
                 .filter(setting -> setting.key() == Setting.Key.DATASET)
                 .flatMap(setting -> setting.values().stream()));

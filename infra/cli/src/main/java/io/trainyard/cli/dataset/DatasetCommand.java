@@ -4,6 +4,7 @@ import static io.trainyard.cli.command.ClusterCommand.JSON_HELP;
 
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.CommandGroup;
+import io.trainyard.cli.command.ListOptions;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
@@ -16,6 +17,7 @@ import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.internal.label.LabelType;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,7 +37,7 @@ public final class DatasetCommand extends CommandGroup {
         "discard",
         "uploads",
         "mnist",
-        new DatasetListCommand(context),
+        "list",
         new DatasetShowCommand(context),
         new DatasetChangeCommand(context),
         "versions",
@@ -86,6 +88,36 @@ public final class DatasetCommand extends CommandGroup {
         new DatasetStoreCall(context.client().datasets(), context.terminal()::notice);
     StoreAnswer stored = synthetic ? call.syntheticDigits() : call.mnist();
     context.terminal().printSentences(json, stored, DatasetText.stored(stored));
+  }
+
+  @Command(name = "list", mixinStandardHelpOptions = true)
+  void list(@Mixin ListOptions options) {
+    DatasetList all = context.client().datasets().list();
+    DatasetList datasets =
+        new DatasetList(
+            options.wanted(context, all.datasets(), DatasetView::submittedBy),
+            all.storing(),
+            all.earlierVersions());
+    String empty =
+        options.none("datasets", options.mine ? "" : "`trainyard dataset mnist` stores MNIST.");
+    context.terminal().printList(options.json, datasets, table(datasets), empty);
+  }
+
+  private Table table(DatasetList datasets) {
+    Table table = new Table("ID", "~NAME", ">ITEMS", ">CLASSES", ">STORED", ">COPIES", "SINCE");
+    for (DatasetView dataset : datasets.datasets()) {
+      table.row(
+          "%.12s".formatted(dataset.id()),
+          DatasetText.names(dataset)
+              + (dataset.version() == null ? "" : " (version " + dataset.versionNumber() + ")")
+              + (dataset.synthetic() ? " (synthetic)" : ""),
+          QuantityFormat.count(dataset.items()),
+          LabelType.of(dataset).brief(),
+          QuantityFormat.bytes(dataset.storedBytes()),
+          Integer.toString(dataset.copies()),
+          context.times().ago(dataset.storedAt()));
+    }
+    return table.withPeople(datasets.datasets(), DatasetView::submittedBy);
   }
 
   @Command(name = "versions", mixinStandardHelpOptions = true)

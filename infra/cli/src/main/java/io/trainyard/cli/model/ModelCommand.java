@@ -5,14 +5,23 @@ import static io.trainyard.cli.command.ClusterCommand.JSON_HELP;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.CommandGroup;
 import io.trainyard.cli.command.EnumNames;
+import io.trainyard.cli.command.ListOptions;
 import io.trainyard.cli.command.OutputFile;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
+import io.trainyard.cli.text.Table;
+import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
+import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.text.ModelNames;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.model.ModelLabel;
+import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +59,7 @@ public final class ModelCommand extends CommandGroup {
   public static CommandLine with(CommandContext context) {
     return inOrder(
         new ModelCommand(context),
-        new ModelListCommand(context),
+        "list",
         "download",
         "export",
         "label",
@@ -58,6 +67,45 @@ public final class ModelCommand extends CommandGroup {
         new ModelThresholdCommand(context),
         "improvement",
         "remove");
+  }
+
+  @Command(name = "list", mixinStandardHelpOptions = true)
+  void list(@Mixin ListOptions options) {
+    ModelList all = context.client().models().list();
+    ModelList models =
+        options.mine
+            ? ModelList.of(options.wanted(context, all.models(), ModelView::submittedBy))
+            : all;
+    DatasetNames datasets =
+        context.datasetNames(options.json, models.models().stream().map(ModelView::dataset));
+    String empty = options.none("models", "`trainyard train cnn` trains one.");
+    context.terminal().printList(options.json, models, table(models, datasets), empty);
+    if (!options.json) {
+      ScoreText.caveat(SharedItems.of(models.models(), ModelView::datasetId, ModelView::estimate))
+          .ifPresent(context.terminal()::printSentence);
+    }
+  }
+
+  private Table table(ModelList models, DatasetNames datasets) {
+    String score = ScoreText.title(models.models().stream().map(m -> m.testScore().metric()));
+    Table table =
+        new Table("ID", "MODEL", "~DATASET", ">" + score, ">SIZE", "~RUN", "~LABELS", "CREATED");
+    for (ModelView model : models.models()) {
+      String name = model.runName();
+      Estimate estimate = model.estimate();
+      table.row(
+          "%.12s".formatted(model.id()),
+          ModelNames.PLAIN.of(model),
+          datasets.of(model.dataset(), model.datasetId()),
+          estimate == null
+              ? ScoreText.value(model.testScore())
+              : VerdictSentences.PLAIN.figure(estimate),
+          QuantityFormat.bytes(model.bytes() + Encoder.bytesInExport(model.hyperparameters())),
+          model.runId() + (name == null ? "" : " (" + name + ")"),
+          String.join(" ", model.labels()),
+          context.times().ago(model.createdAt()));
+    }
+    return table.withPeople(models.models(), ModelView::submittedBy);
   }
 
   /** Downloads a model and checks that it is complete. */

@@ -3,7 +3,7 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.JsonLinesCommand;
-import io.trainyard.cli.command.ListCommand;
+import io.trainyard.cli.command.ListOptions;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
 import io.trainyard.client.stream.EventStream;
@@ -37,7 +37,7 @@ public final class LogsCommand extends JsonLinesCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    ListCommand.checkLimit(limit);
+    ListOptions.checkLimit(limit);
     TrainyardClient client = context.client();
     LogView view = new LogView(context, json);
     if (run == null) {

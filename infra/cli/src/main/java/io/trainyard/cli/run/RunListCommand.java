@@ -2,7 +2,7 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.EnumNames;
-import io.trainyard.cli.command.ListCommand;
+import io.trainyard.cli.command.ListOptions;
 import io.trainyard.cli.command.ModelTypeNames;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
@@ -20,15 +20,21 @@ import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.search.SearchView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "runs", mixinStandardHelpOptions = true)
-public final class RunListCommand extends ListCommand {
+public final class RunListCommand implements Callable<Integer> {
   private static final int WIDE_TERMINAL = 110;
+
+  private final CommandContext context;
+
+  @Mixin private final ListOptions options = new ListOptions();
 
   @Option(names = "--state", paramLabel = "STATE", completionCandidates = StateNames.class)
   private @Nullable RunState state;
@@ -71,22 +77,23 @@ public final class RunListCommand extends ListCommand {
   }
 
   public RunListCommand(CommandContext context) {
-    super(context);
+    this.context = context;
   }
 
   @Override
   public Integer call() {
-    checkLimit(limit);
+    ListOptions.checkLimit(limit);
     TrainyardClient client = context.client();
-    RunList runs = mine ? RunLookup.listOwn(client, query()) : client.runs().list(query());
+    RunList runs = options.mine ? RunLookup.listOwn(client, query()) : client.runs().list(query());
     List<SearchView> folded =
-        trials || json
+        trials || options.json
             ? List.of()
-            : wanted(client.searches().list().searches(), SearchView::submittedBy);
+            : options.wanted(context, client.searches().list().searches(), SearchView::submittedBy);
     boolean byTime = sort == Sort.NEWEST || sort == Sort.OLDEST;
     List<SearchView> listed = byTime && !isFiltered() ? folded : List.of();
     DatasetNames datasets =
-        datasetNames(
+        context.datasetNames(
+            options.json,
             Stream.concat(
                 runs.runs().stream()
                     .flatMap(run -> run.asTraining().stream())
@@ -95,9 +102,9 @@ public final class RunListCommand extends ListCommand {
     RunTable table = RunTable.of(runs.runs(), datasets).with(listed, sort, limit);
     TerminalOutput output = context.terminal();
     boolean narrow = output.interactive() && output.width().getAsInt() < WIDE_TERMINAL;
-    String empty = isFiltered() ? "No runs match the filter." : none("runs", "");
-    output.printList(json, runs, table.table(context.times(), narrow), empty);
-    if (!json) {
+    String empty = isFiltered() ? "No runs match the filter." : options.none("runs", "");
+    output.printList(options.json, runs, table.table(context.times(), narrow), empty);
+    if (!options.json) {
       ScoreText.caveat(SharedItems.of(runs.runs())).ifPresent(output::printSentence);
       hints(table.size(), runs.total() + listed.size(), !folded.isEmpty()).forEach(output::print);
     }

@@ -46,7 +46,8 @@ public final class RunShowCommand extends ClusterCommand {
     if (json) {
       return answer(new ShownRun(view, network.orElse(null), effect.orElse(null)));
     }
-    String dataset = datasetNames(view.asTraining().map(TrainingWork::dataset).stream()).of(view);
+    String dataset =
+        context.datasetNames(json, view.asTraining().map(TrainingWork::dataset).stream()).of(view);
     RunResult result = view.result();
     Assessment assessment = result == null ? null : printVerdict(view, result).current();
     printAdvice(

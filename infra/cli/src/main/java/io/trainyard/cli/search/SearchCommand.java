@@ -4,16 +4,22 @@ import static io.trainyard.cli.command.ClusterCommand.JSON_HELP;
 
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.CommandGroup;
+import io.trainyard.cli.command.ListOptions;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.terminal.InterruptionNotice;
 import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.text.ScoreText;
+import io.trainyard.cli.text.Table;
 import io.trainyard.cli.train.DatasetPreparation;
 import io.trainyard.cli.train.PreparationView;
+import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.ModelNames;
+import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
 import java.util.List;
@@ -50,13 +56,7 @@ public final class SearchCommand implements Callable<Integer> {
     SearchCommand command = new SearchCommand(context);
     CommandLine line =
         CommandGroup.inOrder(
-            command,
-            new SearchListCommand(context),
-            new SearchShowCommand(context),
-            "pause",
-            "resume",
-            "cancel",
-            "remove");
+            command, "list", new SearchShowCommand(context), "pause", "resume", "cancel", "remove");
     command.options.addHyperparameters(line.getCommandSpec());
     return line;
   }
@@ -75,7 +75,7 @@ public final class SearchCommand implements Callable<Integer> {
       notice.submitted("Search " + search.searchId() + " continues.", hints);
       SearchProgressView view =
           json
-              ? new SearchJsonLines(output)
+              ? new SearchProgressView.JsonLines(output)
               : new SearchProgressText(
                   output, dataset -> context.datasetNames(Stream.of(dataset)).of(dataset, null));
       view.submitted(search);
@@ -102,6 +102,37 @@ public final class SearchCommand implements Callable<Integer> {
     return List.of(
         "To see its trials: trainyard search show " + search.searchId(),
         "To cancel it: trainyard search cancel " + search.searchId());
+  }
+
+  @Command(name = "list", mixinStandardHelpOptions = true)
+  void list(@Mixin ListOptions listing) {
+    SearchList searches =
+        new SearchList(
+            listing.wanted(
+                context, context.client().searches().list().searches(), SearchView::submittedBy));
+    DatasetNames datasets =
+        context.datasetNames(listing.json, searches.searches().stream().map(SearchView::dataset));
+    String empty = listing.none("searches", "See `trainyard search --help`.");
+    context.terminal().printList(listing.json, searches, table(searches, datasets), empty);
+  }
+
+  private Table table(SearchList searches, DatasetNames datasets) {
+    Table table =
+        new Table(
+            "SEARCH", "~NAME", "MODEL", "~DATASET", "STATE", ">TRIALS", ">BEST VALIDATION", "AGE");
+    for (SearchView search : searches.searches()) {
+      String name = search.name();
+      table.row(
+          "%.10s".formatted(search.searchId()),
+          name == null ? "-" : name,
+          ModelNames.PLAIN.of(search),
+          datasets.of(search.dataset(), null),
+          search.state().name(),
+          search.endedTrials() + "/" + search.runs(),
+          ScoreText.value(search.bestScore()),
+          context.times().age(search.submittedAt()));
+    }
+    return table.withPeople(searches.searches(), SearchView::submittedBy);
   }
 
   @Command(name = "pause", mixinStandardHelpOptions = true)

@@ -5,23 +5,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A command that lists what people have submitted. */
-public abstract class ListCommand extends ClusterCommand {
+/** The options of a command that lists what people have submitted. */
+public final class ListOptions {
   private static final int MAX_LIMIT = 500;
 
   @Option(names = "--mine", descriptionKey = "list.mine")
-  protected boolean mine;
+  public boolean mine;
 
-  protected ListCommand(CommandContext context) {
-    super(context);
-  }
+  @Option(names = "--json", description = ClusterCommand.JSON_HELP)
+  public boolean json;
 
-  protected <T> List<T> wanted(List<T> things, Function<T, @Nullable String> submittedBy) {
+  public <T> List<T> wanted(
+      CommandContext context, List<T> things, Function<T, @Nullable String> submittedBy) {
     return mine ? context.client().people().own(things, submittedBy) : things;
   }
 
   /** The sentence for an empty list. */
-  protected String none(String things, String advice) {
+  public String none(String things, String advice) {
     return ((mine ? "You have no " : "There are no ") + things + " yet. " + advice).strip();
   }
 
