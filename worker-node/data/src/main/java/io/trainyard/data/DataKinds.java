@@ -25,10 +25,9 @@ import io.trainyard.data.picture.ParquetPictureReader;
 import io.trainyard.data.picture.PictureData;
 import io.trainyard.data.picture.PictureFolderReader;
 import io.trainyard.data.recording.RecordingData;
-import io.trainyard.data.recording.RecordingFolderReader;
+import io.trainyard.data.recording.RecordingDatasetReader;
 import io.trainyard.data.recording.TableUploadReader;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.table.StoredTablePreparation;
 import io.trainyard.data.table.TableData;
 import io.trainyard.data.table.TextFolderReader;
 import java.io.IOException;
@@ -53,7 +52,7 @@ public final class DataKinds {
           new SoundFolderReader(DataKinds::readWithoutSounds),
           new NumpyReader(),
           new ParquetPictureReader(new TableUploadReader()),
-          new RecordingFolderReader(),
+          new RecordingDatasetReader(),
           new TableUploadReader(),
           new TextFolderReader(false),
           new DownloadedFolderReader(),
@@ -103,7 +102,7 @@ public final class DataKinds {
   public static @Nullable Preparation preparationOf(DatasetManifest manifest) {
     List<Feature> features = manifest.features();
     return manifest.preparation() == null && features != null
-        ? StoredTablePreparation.of(features)
+        ? TableData.preparationOf(features)
         : manifest.preparation();
   }
 

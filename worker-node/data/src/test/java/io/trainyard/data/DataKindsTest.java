@@ -22,7 +22,7 @@ class DataKindsTest {
   /** Each archive would also be taken by the reader of the line below it. */
   @ParameterizedTest
   @CsvSource({
-    "a=1/x_TRAIN.parquet a=1/x_TEST.parquet, RecordingFolderReader",
+    "a=1/x_TRAIN.parquet a=1/x_TEST.parquet, RecordingDatasetReader",
     "part-0.parquet part-1.parquet a.txt b.txt, TableUploadReader",
     "spam/1.txt ham/1.txt, TextFolderReader",
     "cat/1.png cat/1.txt dog/1.png dog/1.txt, PictureFolderReader",

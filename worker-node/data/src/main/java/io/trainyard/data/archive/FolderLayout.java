@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out what the folders of an archive stand for. The folders below a wrapping one are the
@@ -22,7 +24,7 @@ import java.util.Set;
 public final class FolderLayout {
   private static final int MAX_FOLDERS = 100_000;
 
-  private final FolderNode root = new FolderNode("");
+  private final Folder root = new Folder("");
   private final Set<String> knownClasses;
   private int folders;
   private final int classLevel;
@@ -45,21 +47,21 @@ public final class FolderLayout {
   }
 
   public void add(ArchivePath picture) {
-    FolderNode folder = root;
+    Folder folder = root;
     for (String name : picture.folders()) {
-      if (folder.find(name) == null && ++folders > MAX_FOLDERS) {
+      if (!folder.children.containsKey(name) && ++folders > MAX_FOLDERS) {
         throw DatasetErrors.invalidFile(
             "The archive has pictures in more than " + MAX_FOLDERS + " folders.");
       }
-      folder = folder.add(name);
+      folder = folder.children.computeIfAbsent(name, Folder::new);
     }
   }
 
   /** Decides what the folders stand for. Call it once, after all pictures were added. */
   public void interpret() {
-    FolderNode top = unwrap(root);
-    Map<FolderNode, Split> splits = splits(top);
-    splits.forEach(FolderNode::setSplit);
+    Folder top = unwrap(root);
+    Map<Folder, Split> splits = splits(top);
+    splits.forEach((folder, split) -> folder.split = split);
     if (!splits.containsValue(Split.TRAINING)) {
       markClasses(top.folders().stream().filter(folder -> !splits.containsKey(folder)).toList());
     }
@@ -70,11 +72,11 @@ public final class FolderLayout {
   }
 
   /** Descends while the only folder has folders itself. */
-  private FolderNode unwrap(FolderNode outer) {
-    FolderNode folder = outer;
+  private Folder unwrap(Folder outer) {
+    Folder folder = outer;
     while (folder.folders().size() == 1) {
-      FolderNode only = folder.folders().iterator().next();
-      if (only.folders().isEmpty() || knownClasses.contains(only.name())) {
+      Folder only = folder.folders().iterator().next();
+      if (only.folders().isEmpty() || knownClasses.contains(only.name)) {
         break;
       }
       folder = only;
@@ -82,10 +84,10 @@ public final class FolderLayout {
     return folder;
   }
 
-  private Map<FolderNode, Split> splits(FolderNode top) {
-    Map<FolderNode, Split> named = new LinkedHashMap<>();
-    for (FolderNode folder : top.folders()) {
-      SplitName.of(folder.name()).ifPresent(split -> named.put(folder, split));
+  private Map<Folder, Split> splits(Folder top) {
+    Map<Folder, Split> named = new LinkedHashMap<>();
+    for (Folder folder : top.folders()) {
+      SplitName.of(folder.name).ifPresent(split -> named.put(folder, split));
     }
     boolean several = new HashSet<>(named.values()).size() > 1;
     if (several && (named.size() == top.folders().size() || haveCommonClasses(named.keySet()))) {
@@ -97,22 +99,22 @@ public final class FolderLayout {
     return named;
   }
 
-  private boolean haveCommonClasses(Collection<FolderNode> splits) {
+  private boolean haveCommonClasses(Collection<Folder> splits) {
     Set<String> seen = new HashSet<>();
     return splits.stream()
-        .flatMap(split -> unwrap(split).folderNames().stream())
+        .flatMap(split -> unwrap(split).children.keySet().stream())
         .anyMatch(name -> !seen.add(name));
   }
 
-  private static boolean hasClassesOf(FolderNode top, FolderNode split) {
-    Set<String> classes = new HashSet<>(top.folderNames());
-    classes.remove(split.name());
-    return !split.folders().isEmpty() && classes.containsAll(split.folderNames());
+  private static boolean hasClassesOf(Folder top, Folder split) {
+    Set<String> classes = new HashSet<>(top.children.keySet());
+    classes.remove(split.name);
+    return !split.folders().isEmpty() && classes.containsAll(split.children.keySet());
   }
 
-  private void markClasses(Collection<FolderNode> classes) {
+  private void markClasses(Collection<Folder> classes) {
     boolean single = classes.size() == 1;
-    if (single && !knownClasses.contains(classes.iterator().next().name())) {
+    if (single && !knownClasses.contains(classes.iterator().next().name)) {
       return; // Pictures that all lie in one folder have no class.
     }
     if (classes.size() > ClassNumbering.MAX_CLASSES) {
@@ -120,12 +122,12 @@ public final class FolderLayout {
               "The archive has %d folders, such as %s, but there can be at most %d classes."
                   .formatted(
                       classes.size(),
-                      Words.printable(classes.iterator().next().name()),
+                      Words.printable(classes.iterator().next().name),
                       ClassNumbering.MAX_CLASSES))
           .withReason(ReasonCode.TOO_MANY_CLASSES, ClassNumbering.MAX_CLASSES);
     }
-    classes.forEach(FolderNode::setClass);
-    classes.forEach(folder -> knownClasses.add(folder.name()));
+    classes.forEach(folder -> folder.isClass = true);
+    classes.forEach(folder -> knownClasses.add(folder.name));
     hasClasses |= !classes.isEmpty();
     if (!classes.isEmpty() && classes.stream().allMatch(FolderLayout::hasSplits)) {
       classes.forEach(FolderLayout::markSplits);
@@ -134,12 +136,12 @@ public final class FolderLayout {
     }
   }
 
-  private void markDeeperClasses(FolderNode folder, int level) {
-    folder.setClass();
+  private void markDeeperClasses(Folder folder, int level) {
+    folder.isClass = true;
     if (level < classLevel) {
       folder.folders().forEach(inner -> markDeeperClasses(inner, level + 1));
     } else if (deeperFolder.isEmpty() && folder.folders().size() > 1) {
-      deeperFolder = Optional.of(folder.name() + "/" + folder.folders().iterator().next().name());
+      deeperFolder = Optional.of(folder.name + "/" + folder.folders().iterator().next().name);
     }
   }
 
@@ -149,13 +151,13 @@ public final class FolderLayout {
   }
 
   /** Returns whether a class has folders for its splits, such as cat/train and cat/test. */
-  private static boolean hasSplits(FolderNode folder) {
-    return folder.folderNames().stream().map(SplitName::of).distinct().count() > 1
-        && folder.folderNames().stream().allMatch(name -> SplitName.of(name).isPresent());
+  private static boolean hasSplits(Folder folder) {
+    return folder.children.keySet().stream().map(SplitName::of).distinct().count() > 1
+        && folder.children.keySet().stream().allMatch(name -> SplitName.of(name).isPresent());
   }
 
-  private static void markSplits(FolderNode folder) {
-    folder.folders().forEach(inner -> SplitName.of(inner.name()).ifPresent(inner::setSplit));
+  private static void markSplits(Folder folder) {
+    folder.folders().forEach(inner -> inner.split = SplitName.of(inner.name).orElseThrow());
   }
 
   public boolean hasClasses() {
@@ -165,14 +167,30 @@ public final class FolderLayout {
   public SplitAndClass find(ArchivePath picture) {
     Split split = Split.TRAINING;
     Optional<String> className = Optional.empty();
-    FolderNode folder = root;
+    Folder folder = root;
     for (String name : picture.folders()) {
-      folder = folder.add(name);
-      split = folder.split() == null ? split : folder.split();
-      if (folder.isClass() && ClassNumbering.isValidName(name)) {
+      folder = folder.children.computeIfAbsent(name, Folder::new);
+      split = folder.split == null ? split : folder.split;
+      if (folder.isClass && ClassNumbering.isValidName(name)) {
         className = Optional.of(name.strip());
       }
     }
     return SplitAndClass.of(split, className);
+  }
+
+  /** A folder that has pictures somewhere below it, and what it stands for. */
+  private static final class Folder {
+    private final String name;
+    private final Map<String, Folder> children = new TreeMap<>();
+    private @Nullable Split split;
+    private boolean isClass;
+
+    Folder(String name) {
+      this.name = name;
+    }
+
+    Collection<Folder> folders() {
+      return children.values();
+    }
   }
 }

@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -107,6 +108,14 @@ public final class UntrustedZipFile implements Closeable {
     }
   }
 
+  /** Counts the wanted files among those that {@link #forEach} visits. */
+  public long count(Predicate<ArchivePath> wanted) {
+    return zip.stream()
+        .map(entry -> ArchivePath.parse(entry.getName()))
+        .filter(path -> !path.isIgnored() && wanted.test(path))
+        .count();
+  }
+
   /** Returns the unpacked bytes of a file. Several threads may do so at once. */
   public InputStream open(ZipEntry entry) throws IOException {
     return zip.getInputStream(entry);
@@ -126,18 +135,15 @@ public final class UntrustedZipFile implements Closeable {
   private static void checkDirectory(DatasetFile file) throws IOException {
     OptionalLong directory = ZipDirectorySize.of(file.path());
     if (directory.isEmpty()) {
-      throw isOther(file).orElseGet(() -> broken(file, null));
+      // The file may have another known format, whatever it is called.
+      throw ForeignFormat.of(file.start(START_BYTES))
+          .filter(format -> format != ForeignFormat.ZIP)
+          .map(format -> DatasetErrors.invalidFile(file.name() + " " + format.words() + "."))
+          .orElseGet(() -> broken(file, null));
     }
     if (directory.getAsLong() > MAX_DIRECTORY_BYTES) {
       throw tooMany(file);
     }
-  }
-
-  /** Returns an error if the file has another known format, whatever it is called. */
-  private static Optional<TrainyardException> isOther(DatasetFile file) throws IOException {
-    return ForeignFormat.of(file.start(START_BYTES))
-        .filter(format -> format != ForeignFormat.ZIP)
-        .map(format -> DatasetErrors.invalidFile(file.name() + " " + format.words() + "."));
   }
 
   private static TrainyardException tooMany(DatasetFile file) {

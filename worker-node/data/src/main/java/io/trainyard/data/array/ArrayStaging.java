@@ -8,7 +8,8 @@ import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
-import io.trainyard.data.picture.RawPictures;
+import io.trainyard.data.picture.PictureSize;
+import io.trainyard.data.picture.PictureStaging;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.staging.ParsedDataset;
@@ -24,14 +25,14 @@ final class ArrayStaging {
   private final FileStaging files;
   private final UploadOptions options;
   private final List<LabelledArrays> splits;
-  private final RawPictures staged;
+  private final PictureStaging staged;
 
   /** The first split has the training data, which decides what the label is. */
   ArrayStaging(FileStaging files, UploadOptions options, List<LabelledArrays> splits) {
     this.files = files;
     this.options = options;
     this.splits = splits;
-    this.staged = new RawPictures(files, options, splits.get(0).layout().count());
+    this.staged = new PictureStaging(files, options);
   }
 
   /** Takes all arrays of the files, so that a note can name those that are left out. */
@@ -69,6 +70,8 @@ final class ArrayStaging {
   private void add(LabelledArrays split, String name, Optional<String> label, RgbPixels pixels)
       throws IOException {
     if (label.isPresent()) {
+      staged.prepareFor(
+          new PictureSize(pixels.rows(), pixels.columns()), splits.get(0).layout().count());
       staged.add(SplitAndClass.of(split.split(), label), ItemOrigin.ofFile(name), pixels);
     } else {
       files

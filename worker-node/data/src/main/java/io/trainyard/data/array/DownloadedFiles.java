@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ final class DownloadedFiles {
   /** Returns empty if there is a picture, because any files may lie beside pictures. */
   static Optional<DownloadedFiles> in(UntrustedZipFile zip) throws IOException {
     DownloadedFiles files = new DownloadedFiles(zip);
-    zip.forEach((path, entry) -> files.pictures |= path.hasEnding() && path.isPicture());
+    files.pictures = zip.count(path -> path.hasEnding() && path.isPicture()) > 0;
     zip.forEach(files::add);
     return files.pictures ? Optional.empty() : Optional.of(files);
   }
@@ -87,17 +86,16 @@ final class DownloadedFiles {
 
   /** The IDX files of the outermost folder that has images and labels. */
   Optional<IdxFileSet<IdxEntry>> idx() {
-    TreeMap<Integer, List<IdxFileSet<IdxEntry>>> byDepth = new TreeMap<>();
-    idxByFolder.forEach(
-        (folder, files) ->
-            IdxFileSet.of(files, file -> file.path().file(), ErrorCode.INVALID_DATASET)
-                .ifPresent(
-                    set ->
-                        byDepth
-                            .computeIfAbsent(folder.size(), depth -> new ArrayList<>())
-                            .add(set)));
+    List<IdxFileSet<IdxEntry>> all =
+        idxByFolder.values().stream()
+            .flatMap(
+                files ->
+                    IdxFileSet.of(files, file -> file.path().file(), ErrorCode.INVALID_DATASET)
+                        .stream())
+            .toList();
+    int depth = all.stream().mapToInt(set -> foldersOf(set).size()).min().orElse(0);
     List<IdxFileSet<IdxEntry>> sets =
-        byDepth.isEmpty() ? List.of() : byDepth.firstEntry().getValue();
+        all.stream().filter(set -> foldersOf(set).size() == depth).toList();
     if (sets.size() > 1) {
       throw DatasetErrors.invalidFile(
           "%s has several datasets of IDX files, such as %s and %s: add one of these folders."
@@ -107,6 +105,10 @@ final class DownloadedFiles {
   }
 
   private static String folderOf(IdxFileSet<IdxEntry> set) {
-    return Words.printable(String.join("/", set.training().images().path().folders()));
+    return Words.printable(String.join("/", foldersOf(set)));
+  }
+
+  private static List<String> foldersOf(IdxFileSet<IdxEntry> set) {
+    return set.training().images().path().folders();
   }
 }

@@ -1,10 +1,12 @@
 package io.trainyard.data.array;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.model.PictureUse.Fit;
+import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.kind.Item;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.ItemSink;
-import io.trainyard.data.picture.RawPictures;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.staging.DatasetFile;
 import java.io.IOException;
@@ -54,6 +56,9 @@ public final class NewArrays {
   private static void add(String name, RgbPixels pixels, ItemPreparer preparer, ItemSink sink)
       throws IOException {
     sink.addIndependent(
-        name, List.of(name), pixels.rgb().length, () -> preparer.start(RawPictures.asItem(pixels)));
+        name,
+        List.of(name),
+        pixels.rgb().length,
+        () -> preparer.start(Item.Picture.of(pixels.toPng(), Invert.AUTO, Fit.AUTO)));
   }
 }

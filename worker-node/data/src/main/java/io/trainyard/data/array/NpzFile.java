@@ -14,10 +14,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
@@ -49,9 +47,8 @@ public final class NpzFile implements Closeable {
       return false;
     }
     try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
-      Set<Boolean> areArrays = new HashSet<>();
-      zip.forEach((path, entry) -> areArrays.add(path.ending().equals(ENDING)));
-      return areArrays.equals(Set.of(true));
+      long arrays = zip.count(path -> path.ending().equals(ENDING));
+      return arrays > 0 && arrays == zip.count(path -> true);
     }
   }
 

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -125,18 +126,12 @@ final class FilePlaces {
   }
 
   /** The files of a test need no labels. */
-  private boolean labelsFew(LabelTable labels) throws IOException {
-    long[] all = {0};
-    long[] lacking = {0};
-    zip.forEach(
-        (path, entry) -> {
-          SplitAndClass place = layout.find(path);
-          if (kind.counts(path) && place.split() != Split.TEST) {
-            all[0]++;
-            lacking[0] += labels.place(path, place).className().isEmpty() ? 1 : 0;
-          }
-        });
-    return Shares.isMost(lacking[0], all[0]);
+  private boolean labelsFew(LabelTable labels) {
+    Predicate<ArchivePath> needsLabel =
+        path -> kind.counts(path) && layout.find(path).split() != Split.TEST;
+    Predicate<ArchivePath> lacksLabel =
+        path -> labels.place(path, layout.find(path)).className().isEmpty();
+    return Shares.isMost(zip.count(needsLabel.and(lacksLabel)), zip.count(needsLabel));
   }
 
   /** A folder whose own table has several classes may be a day or a place, and no class. */

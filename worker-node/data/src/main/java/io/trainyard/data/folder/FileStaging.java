@@ -22,7 +22,6 @@ import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.CloseOnFailure;
-import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
@@ -203,7 +202,7 @@ public final class FileStaging {
    */
   public SplitItems split(int contentBytes, List<String> cells, @Nullable Sketcher sketcher)
       throws IOException {
-    notes.addAll(0, DatasetCheck.check(staging, !labelKind().isOneClass()));
+    notes.addAll(0, staging.check(!labelKind().isOneClass()));
     StagedPool pool =
         staging.pool(
             contentBytes + (numberName == null ? 0 : Double.BYTES),
@@ -242,7 +241,7 @@ public final class FileStaging {
     int[] all = withCopies(splits, related, sketcher);
     SplitAssignment drawn = splits.atRandom(all);
     if (!Groups.areSingle(related) && labelKind().isOneClass()) {
-      DatasetCheck.checkSplit(pool.balance(drawn)).ifPresent(warnings::add);
+      pool.balance(drawn).checkSplit().ifPresent(warnings::add);
     }
     boolean single = Groups.areSingle(all);
     return new Arrangement(

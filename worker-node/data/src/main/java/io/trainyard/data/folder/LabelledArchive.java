@@ -104,9 +104,7 @@ public record LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces pl
 
   /** The number of files of the kind, with or without a label. */
   public int files() throws IOException {
-    int[] files = {0};
-    zip.forEach((path, entry) -> files[0] += kind.counts(path) ? 1 : 0);
-    return files[0];
+    return (int) zip.count(kind::counts);
   }
 
   /** Visits some files from all parts of the archive, with or without a label. */

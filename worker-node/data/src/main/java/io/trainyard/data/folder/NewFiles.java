@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -105,16 +106,10 @@ public final class NewFiles {
       return false;
     }
     try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
-      boolean[] found = {false};
       // A workbook has parts without an ending, and may have a picture of itself.
-      zip.forEach(
-          (path, entry) ->
-              found[0] |=
-                  path.hasEnding()
-                      && kind.counts(path)
-                      && !path.folders().contains("docProps")
-                      && !path.folders().contains("Thumbnails"));
-      return found[0];
+      Predicate<ArchivePath> isPreview =
+          path -> path.folders().contains("docProps") || path.folders().contains("Thumbnails");
+      return zip.count(path -> path.hasEnding() && kind.counts(path) && !isPreview.test(path)) > 0;
     }
   }
 

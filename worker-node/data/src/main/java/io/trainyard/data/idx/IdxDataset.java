@@ -10,7 +10,8 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.staging.ClassCounts;
-import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.CloseOnFailure;
+import io.trainyard.data.staging.ItemStaging;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,21 +45,9 @@ public record IdxDataset(
   public static IdxDataset open(IdxFilePaths files, Path stagingDir, long maxBytes)
       throws IOException {
     List<Closeable> open = new ArrayList<>();
-    try {
-      Opener opener = new Opener(open, stagingDir, maxBytes);
-      ImagesAndLabels training =
-          opener.read(TRAIN_IMAGES, files.trainImages(), TRAIN_LABELS, files.trainLabels());
-      Optional<ImagesAndLabels> test = Optional.empty();
-      if (files.testImages() != null && files.testLabels() != null) {
-        test =
-            Optional.of(
-                opener.read(TEST_IMAGES, files.testImages(), TEST_LABELS, files.testLabels()));
-      }
-      return checkAll(open, training, test, EmnistSet.ofFile(files.name()));
-    } catch (IOException | RuntimeException e) {
-      open.forEach(file -> IOUtils.closeQuietly(file, e::addSuppressed));
-      throw e;
-    }
+    return CloseOnFailure.get(
+        () -> IOUtils.close(open.toArray(Closeable[]::new)),
+        () -> checkAll(files, new Opener(open, stagingDir, maxBytes)));
   }
 
   @Override
@@ -66,42 +55,45 @@ public record IdxDataset(
     IOUtils.close(unpacked.toArray(Closeable[]::new));
   }
 
-  private static IdxDataset checkAll(
-      List<Closeable> open,
-      ImagesAndLabels training,
-      Optional<ImagesAndLabels> test,
-      Optional<EmnistSet> emnist) {
-    test.ifPresent(testSet -> checkSameShape(training.images(), testSet.images()));
-    if (test.isEmpty() && training.images().items() < DatasetCheck.MIN_ITEMS_WITHOUT_TEST) {
+  private static IdxDataset checkAll(IdxFilePaths files, Opener opener) throws IOException {
+    ImagesAndLabels training =
+        opener.read(TRAIN_IMAGES, files.trainImages(), TRAIN_LABELS, files.trainLabels());
+    Optional<ImagesAndLabels> test =
+        files.testImages() == null || files.testLabels() == null
+            ? Optional.empty()
+            : Optional.of(
+                opener.read(TEST_IMAGES, files.testImages(), TEST_LABELS, files.testLabels()));
+    ItemShape shape = training.images().header().itemShape();
+    test.ifPresent(testSet -> checkSameShape(shape, testSet.images().header().itemShape()));
+    if (test.isEmpty() && training.images().items() < ItemStaging.MIN_ITEMS_WITHOUT_TEST) {
       throw new InvalidIdxFileException(
           TRAIN_IMAGES,
           4,
           "has too few items to hold out a test set: add a test set or provide at least "
-              + DatasetCheck.MIN_ITEMS_WITHOUT_TEST
+              + ItemStaging.MIN_ITEMS_WITHOUT_TEST
               + " items",
-          CodedReason.of(ReasonCode.TOO_FEW_ITEMS, DatasetCheck.MIN_ITEMS_WITHOUT_TEST));
+          CodedReason.of(ReasonCode.TOO_FEW_ITEMS, ItemStaging.MIN_ITEMS_WITHOUT_TEST));
     }
-    // EMNIST's images are square; others with such a name are not turned.
+    // Only images of EMNIST's size are transposed, whatever the files are called.
     IdxClasses classes =
         IdxClasses.of(
             training.labels(),
             test.map(ImagesAndLabels::labels),
-            emnist.filter(set -> training.images().itemShape().equals(EMNIST_SHAPE)));
+            EmnistSet.ofFile(files.name()).filter(set -> shape.equals(EMNIST_SHAPE)));
     return new IdxDataset(
-        open,
-        training.source(classes),
-        test.map(testSet -> testSet.source(classes)),
+        opener.open(),
+        new IdxItemSource(training, shape, classes),
+        test.map(testSet -> new IdxItemSource(testSet, shape, classes)),
         classes.warnings(),
         classes.counts());
   }
 
-  private static void checkSameShape(IdxImages training, IdxImages test) {
-    if (!training.itemShape().equals(test.itemShape())) {
+  private static void checkSameShape(ItemShape training, ItemShape test) {
+    if (!training.equals(test)) {
       throw new InvalidIdxFileException(
-          test.role(),
+          TEST_IMAGES,
           8,
-          "has items of %s, but the training set's are %s"
-              .formatted(test.itemShape(), training.itemShape()));
+          "has items of %s, but the training set's are %s".formatted(test, training));
     }
   }
 
@@ -109,7 +101,7 @@ public record IdxDataset(
     ImagesAndLabels read(
         IdxFileRole imageRole, Path imageFile, IdxFileRole labelRole, Path labelFile)
         throws IOException {
-      IdxImages images = IdxImages.open(imageRole, imageFile, stagingDir, maxBytes);
+      IdxFile images = IdxFile.open(imageRole, imageFile, stagingDir, maxBytes);
       open.add(images);
       IdxLabels labels = IdxLabels.open(labelRole, labelFile, stagingDir, maxBytes);
       open.add(labels);
@@ -124,22 +116,13 @@ public record IdxDataset(
     }
   }
 
-  private record ImagesAndLabels(IdxImages images, IdxLabels labels) {
-    IndexedItems source(IdxClasses classes) {
-      return new IdxItemSource(images, labels, classes);
-    }
-  }
+  private record ImagesAndLabels(IdxFile images, IdxLabels labels) {}
 
-  private record IdxItemSource(IdxImages images, IdxLabels labels, IdxClasses labelling)
+  private record IdxItemSource(ImagesAndLabels files, ItemShape itemShape, IdxClasses labelling)
       implements IndexedItems {
     @Override
     public long items() {
-      return images.items();
-    }
-
-    @Override
-    public ItemShape itemShape() {
-      return images.itemShape();
+      return files.images().items();
     }
 
     @Override
@@ -150,11 +133,11 @@ public record IdxDataset(
     @Override
     public void read(long index, ByteBuffer into) throws IOException {
       if (labelling.emnist().isEmpty()) {
-        images.read(index, into);
+        files.images().read(index, into);
         return;
       }
       ByteBuffer sideways = ByteBuffer.allocate(itemShape().size());
-      images.read(index, sideways);
+      files.images().read(index, sideways);
       int rows = itemShape().length(0);
       int columns = itemShape().length(1);
       for (int i = 0; i < rows * columns; i++) {
@@ -164,7 +147,7 @@ public record IdxDataset(
 
     @Override
     public int label(long index) throws IOException {
-      return labels.label(index) - labelling.first();
+      return files.labels().label(index) - labelling.first();
     }
   }
 }

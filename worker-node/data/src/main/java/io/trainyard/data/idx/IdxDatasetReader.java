@@ -9,6 +9,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.picture.DrawingDetection;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ClassCounts;
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ItemStaging;
@@ -47,7 +48,8 @@ public final class IdxDatasetReader {
       return toDataset(idx.training(), idx.test(), idx.balance(), idx.warnings(), idx);
     }
     try (idx) {
-      return withHoldOut(idx, folder, limits, holdOut);
+      ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
+      return CloseOnFailure.get(staging, () -> withHoldOut(idx, staging));
     }
   }
 
@@ -65,35 +67,28 @@ public final class IdxDatasetReader {
   }
 
   /** Copies the items to two files, because the seed decides which split an item belongs to. */
-  private static ParsedDataset withHoldOut(
-      IdxDataset idx, Path folder, StagingLimits limits, HoldOut holdOut) throws IOException {
-    ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
-    try {
-      IndexedItems items = idx.training();
-      // This also numbers the classes that no item has.
-      List<String> names = idx.balance().names();
-      names.forEach(name -> staging.classes().numberOf(name));
-      long[] seen = new long[names.size()];
-      byte[] item = new byte[items.itemBytes()];
-      for (long index = 0; index < items.items(); index++) {
-        items.read(index, ByteBuffer.wrap(item));
-        int label = items.label(index);
-        boolean test = holdOut.isTest(label, seen[label]++);
-        staging.add(test ? Split.TEST : Split.TRAINING, names.get(label), item);
-      }
-      StagedPool pool = staging.pool(items.itemBytes(), /* numberLabel= */ false);
-      Function<StagedItems, IndexedItems> stored =
-          some -> StagedItemSource.unchanged(some, items.itemShape(), NumberFormat.BYTE);
-      return toDataset(
-          stored.apply(pool.training()),
-          pool.test().map(stored),
-          staging.balance(),
-          idx.warnings(),
-          staging);
-    } catch (IOException | RuntimeException e) {
-      staging.close();
-      throw e;
+  private static ParsedDataset withHoldOut(IdxDataset idx, ItemStaging staging) throws IOException {
+    IndexedItems items = idx.training();
+    // This also numbers the classes that no item has.
+    List<String> names = idx.balance().names();
+    names.forEach(name -> staging.classes().numberOf(name));
+    long[] seen = new long[names.size()];
+    byte[] item = new byte[items.itemBytes()];
+    for (long index = 0; index < items.items(); index++) {
+      items.read(index, ByteBuffer.wrap(item));
+      int label = items.label(index);
+      boolean test = staging.holdOut().isTest(label, seen[label]++);
+      staging.add(test ? Split.TEST : Split.TRAINING, names.get(label), item);
     }
+    StagedPool pool = staging.pool(items.itemBytes(), /* numberLabel= */ false);
+    Function<StagedItems, IndexedItems> stored =
+        some -> StagedItemSource.unchanged(some, items.itemShape(), NumberFormat.BYTE);
+    return toDataset(
+        stored.apply(pool.training()),
+        pool.test().map(stored),
+        staging.balance(),
+        idx.warnings(),
+        staging);
   }
 
   private static ParsedDataset toDataset(

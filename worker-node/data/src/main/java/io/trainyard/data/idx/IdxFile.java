@@ -1,5 +1,6 @@
 package io.trainyard.data.idx;
 
+import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.system.file.PatientFiles;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -11,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.apache.commons.io.IOUtils;
@@ -27,6 +28,12 @@ import org.jspecify.annotations.Nullable;
 record IdxFile(IdxHeader header, FileChannel channel, @Nullable Path staged) implements Closeable {
   private static final int COPY_BYTES = 1 << 16;
 
+  /**
+   * Opens a file, compressed or not, and checks its header and length.
+   *
+   * @param stagingDir where a gzip file is unpacked until it is closed
+   * @throws InvalidIdxFileException if it is not a complete IDX file for its role
+   */
   static IdxFile open(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
       throws IOException {
     return isGzip(file)
@@ -39,7 +46,7 @@ record IdxFile(IdxHeader header, FileChannel channel, @Nullable Path staged) imp
    *
    * @param offset in bytes, from the start of the first item
    */
-  void read(long offset, ByteBuffer into) throws IOException {
+  void readAt(long offset, ByteBuffer into) throws IOException {
     long position = header.bytes() + offset;
     while (into.hasRemaining()) {
       int read = channel.read(into, position);
@@ -49,6 +56,18 @@ record IdxFile(IdxHeader header, FileChannel channel, @Nullable Path staged) imp
       }
       position += read;
     }
+  }
+
+  int items() {
+    return header.items();
+  }
+
+  /** Writes the bytes of an item to the buffer. */
+  void read(long index, ByteBuffer into) throws IOException {
+    Objects.checkIndex(index, items());
+    int size = (int) header.itemBytes();
+    readAt(index * size, into.slice(into.position(), size));
+    into.position(into.position() + size);
   }
 
   @Override
@@ -72,19 +91,15 @@ record IdxFile(IdxHeader header, FileChannel channel, @Nullable Path staged) imp
     if (size > header.fileBytes()) {
       throw trailing(header);
     }
-    return new IdxFile(header, FileChannel.open(file, StandardOpenOption.READ), null);
+    return new IdxFile(header, FileChannel.open(file), null);
   }
 
   private static IdxFile openPacked(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
       throws IOException {
     Path staged = Files.createTempFile(stagingDir, "idx-", ".staged");
-    try {
-      IdxHeader header = unpack(role, file, staged, maxBytes);
-      return new IdxFile(header, FileChannel.open(staged, StandardOpenOption.READ), staged);
-    } catch (IOException | RuntimeException e) {
-      PatientFiles.delete(staged);
-      throw e;
-    }
+    return CloseOnFailure.get(
+        () -> PatientFiles.delete(staged),
+        () -> new IdxFile(unpack(role, file, staged, maxBytes), FileChannel.open(staged), staged));
   }
 
   private static IdxHeader unpack(IdxFileRole role, Path file, Path staged, long maxBytes)

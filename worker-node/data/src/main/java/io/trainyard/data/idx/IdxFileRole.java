@@ -1,27 +1,25 @@
 package io.trainyard.data.idx;
 
-public enum IdxFileRole {
-  TRAIN_IMAGES("train images", true, 0),
-  TRAIN_LABELS("train labels", false, 1),
-  TEST_IMAGES("test images", true, 2),
-  TEST_LABELS("test labels", false, 3);
+import java.util.Locale;
 
-  private final String displayName;
-  private final boolean images;
+public enum IdxFileRole {
+  TRAIN_IMAGES(0),
+  TRAIN_LABELS(1),
+  TEST_IMAGES(2),
+  TEST_LABELS(3);
+
   private final int codedValue;
 
-  IdxFileRole(String displayName, boolean images, int codedValue) {
-    this.displayName = displayName;
-    this.images = images;
+  IdxFileRole(int codedValue) {
     this.codedValue = codedValue;
   }
 
   public String displayName() {
-    return displayName;
+    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   public boolean isImages() {
-    return images;
+    return this == TRAIN_IMAGES || this == TEST_IMAGES;
   }
 
   /** The role as a value of {@code ReasonCode.INVALID_IDX_FILE}. */

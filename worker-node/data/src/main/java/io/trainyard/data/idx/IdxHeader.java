@@ -9,7 +9,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -39,7 +38,7 @@ record IdxHeader(IdxFileRole role, IdxType type, List<Integer> dimensions) {
             .orElseThrow(
                 () ->
                     new InvalidIdxFileException(
-                        role, 2, "has an unknown type byte 0x" + hex(magic >>> 8 & 0xFF)));
+                        role, 2, "has an unknown type byte 0x%02x".formatted(magic >>> 8 & 0xFF)));
     int rank = magic & 0xFF;
     boolean wideLabels = !role.isImages() && rank == 2 && type == IdxType.INT;
     if (!wideLabels) {
@@ -158,9 +157,5 @@ record IdxHeader(IdxFileRole role, IdxType type, List<Integer> dimensions) {
     } catch (EOFException e) {
       throw new InvalidIdxFileException(role, offset, "ends within its " + what);
     }
-  }
-
-  private static String hex(int value) {
-    return HexFormat.of().toHexDigits((byte) value);
   }
 }

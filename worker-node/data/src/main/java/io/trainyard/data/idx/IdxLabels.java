@@ -43,7 +43,7 @@ public final class IdxLabels implements Closeable {
   }
 
   public int items() {
-    return file.header().items();
+    return file.items();
   }
 
   public long count(int label) {
@@ -59,7 +59,7 @@ public final class IdxLabels implements Closeable {
     Objects.checkIndex(index, items());
     IdxType type = file.header().type();
     ByteBuffer one = ByteBuffer.allocate(type.bytes());
-    file.read(index * file.header().itemBytes(), one);
+    file.readAt(index * file.header().itemBytes(), one);
     return type.labelAt(one, 0);
   }
 
@@ -74,9 +74,9 @@ public final class IdxLabels implements Closeable {
     long[] counts = new long[MAX_CLASSES];
     int highest = 0;
     ByteBuffer block = ByteBuffer.allocate(SCAN_ITEMS * itemBytes);
-    for (long first = 0; first < file.header().items(); first += SCAN_ITEMS) {
-      int items = (int) Math.min(SCAN_ITEMS, file.header().items() - first);
-      file.read(first * itemBytes, block.clear().limit(items * itemBytes));
+    for (long first = 0; first < file.items(); first += SCAN_ITEMS) {
+      int items = (int) Math.min(SCAN_ITEMS, file.items() - first);
+      file.readAt(first * itemBytes, block.clear().limit(items * itemBytes));
       for (int i = 0; i < items; i++) {
         int label = checked(file.header(), first + i, type.labelAt(block, i * itemBytes));
         counts[label]++;

@@ -31,10 +31,6 @@ final class ChunkFile implements AutoCloseable {
     }
   }
 
-  void addTo(Batch batch, int item) throws IOException {
-    batch.add(read(item), 0);
-  }
-
   /** Returns a chunk of this item alone, which is valid until the next call. */
   Chunk read(int item) throws IOException {
     seek(item);

@@ -75,7 +75,7 @@ final class ChunkWindow implements AutoCloseable {
 
   void addTo(Batch batch, int item) throws IOException {
     if (file != null && item < itemsInFile) {
-      file.addTo(batch, item);
+      batch.add(file.read(item), 0);
       return;
     }
     int found = Arrays.binarySearch(firstItemOfHeapChunk, 0, heapChunks.size(), item);

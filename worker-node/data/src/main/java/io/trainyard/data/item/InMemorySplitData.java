@@ -1,6 +1,5 @@
 package io.trainyard.data.item;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** A split held in memory as raw chunks and shuffled as a whole. Immutable. */
@@ -54,9 +53,6 @@ public final class InMemorySplitData implements SplitData, ItemSelector {
   }
 
   double[] label(int index) {
-    Chunk chunk = chunks.get(index / itemsPerChunk);
-    double[] values = new double[chunk.labelValues()];
-    Arrays.setAll(values, value -> chunk.labelValue(index % itemsPerChunk, value));
-    return values;
+    return chunks.get(index / itemsPerChunk).labelOf(index % itemsPerChunk);
   }
 }

@@ -32,6 +32,12 @@ public interface IndexedItems {
    */
   void read(long index, ByteBuffer into) throws IOException;
 
+  default byte[] bytesOf(long index) throws IOException {
+    ByteBuffer item = ByteBuffer.allocate(itemBytes());
+    read(index, item);
+    return item.array();
+  }
+
   /** The class of an item, from 0; 0 if its label is a number. */
   int label(long index) throws IOException;
 

@@ -7,8 +7,8 @@ import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.picture.file.ChannelPixels;
+import io.trainyard.data.picture.ink.ItemLook;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public final class DrawingDetection {
     long samples = Math.min(SAMPLES, items.items());
     int drawings = 0;
     for (long i = 0; i < samples; i++) {
-      ChannelPixels item = item(items, order.indexAt(i));
+      ChannelPixels item = ItemLook.of(items.bytesOf(order.indexAt(i)), items.itemShape()).grey();
       drawings += isLightDrawing(item) ? 1 : 0;
     }
     return drawings >= MIN_SHARE * samples;
@@ -61,15 +61,5 @@ public final class DrawingDetection {
     return !item.hasLightBorder()
         && quiet >= MIN_SHARE * border.length
         && item.brightest() - paper >= MIN_CONTRAST;
-  }
-
-  private static ChannelPixels item(IndexedItems items, long index) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(items.itemBytes());
-    items.read(index, bytes);
-    float[] values = new float[bytes.capacity()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = bytes.get(i) & 0xFF;
-    }
-    return new ChannelPixels(items.itemShape().length(1), items.itemShape().length(0), values);
   }
 }

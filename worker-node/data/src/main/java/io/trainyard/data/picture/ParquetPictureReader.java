@@ -91,13 +91,10 @@ public record ParquetPictureReader(DataReader tables) implements DataReader {
             picture -> fit(picture.file(), pictures),
             (picture, fitted) -> pictures.add(picture.place(), picture.origin(), fitted),
             (picture, why) -> staging.leaveOut(picture.origin(), why));
-    staging
-        .labels()
-        .forEach(
-            rows.table(),
-            test,
-            staging.files().faults(),
-            (row, place, origin) -> batches.accept(new Placed(rows.in(row), place, origin)));
+    staging.forEach(
+        rows.table(),
+        test,
+        (row, place, origin) -> batches.accept(new Placed(rows.in(row), place, origin)));
     batches.finish();
   }
 

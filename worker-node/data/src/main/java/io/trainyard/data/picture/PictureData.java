@@ -10,7 +10,9 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.ItemPreparer;
 import io.trainyard.data.kind.StoredItem;
+import io.trainyard.data.picture.file.RgbPixels;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -26,7 +28,7 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
 
   @Override
   public ItemSample sample(String label, StoredItem item, int pictureSide) throws IOException {
-    return ItemPng.encodePng(item.shape(), item.numbers(), pictureSide)
+    return encodePng(item.shape(), item.numbers(), pictureSide)
         .map(png -> ItemSample.picture(label, png))
         .orElseGet(() -> ItemSample.row(label, values(item)));
   }
@@ -50,5 +52,38 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
   @Override
   public ItemPreparer preparer(ItemShape shape) {
     return new PictureItemPreparer(shape, preparation, PredictionItem::convertHeif);
+  }
+
+  /**
+   * Returns the item as a PNG, scaled down to at most so many pixels per side.
+   *
+   * @param item its bytes, one per number
+   * @return empty if the item is not a picture: rows x columns with one or three channels
+   */
+  static Optional<byte[]> encodePng(ItemShape shape, ByteBuffer item, int maxSide)
+      throws IOException {
+    if (shape.pictureChannels() == 0) {
+      return Optional.empty();
+    }
+    RgbPixels pixels = pixels(shape, item);
+    int longer = Math.max(pixels.rows(), pixels.columns());
+    if (longer > maxSide) {
+      int rows = Math.max(1, pixels.rows() * maxSide / longer);
+      int columns = Math.max(1, pixels.columns() * maxSide / longer);
+      pixels = PictureScaling.resize(new PictureSize(rows, columns), pixels);
+    }
+    return Optional.of(pixels.toPng());
+  }
+
+  private static RgbPixels pixels(ItemShape shape, ByteBuffer item) {
+    int rows = shape.length(0);
+    int columns = shape.length(1);
+    int channels = shape.pictureChannels();
+    byte[] rgb = new byte[rows * columns * RgbPixels.CHANNELS];
+    for (int i = 0; i < rgb.length; i++) {
+      int pixel = i / RgbPixels.CHANNELS;
+      rgb[i] = item.get(channels == 1 ? pixel : i);
+    }
+    return new RgbPixels(rows, columns, rgb);
   }
 }

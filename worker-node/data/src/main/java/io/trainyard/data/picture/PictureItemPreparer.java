@@ -113,7 +113,7 @@ record PictureItemPreparer(
               () -> picture.file(PictureUse.MAX_STORED_FILE_BYTES),
               heifConversion::apply,
               file -> PredictionItem.of(file, shape, trained, picture.invert(), picture.fit()));
-      String doubt = new PictureDoubt(shape, trained).about(picture, made).orElse(null);
+      String doubt = doubt(picture, made).orElse(null);
       return new PreparedItem(content(made.item()), made.use(), List.of(), doubt);
     } catch (UnreadablePictureException e) {
       throw new InvalidPictureException(e);
@@ -167,34 +167,34 @@ record PictureItemPreparer(
     return TrainyardException.ofField(ErrorCode.INVALID_REQUEST, "item", sentence);
   }
 
-  /** Names the likely cause, and the option to try, in case a model finds a picture unfamiliar. */
-  private record PictureDoubt(ItemShape shape, PicturePreparation trained) {
-    /** Returns empty if the preparation is no likely cause. */
-    Optional<String> about(Item.Picture asked, PredictionItem made) {
-      String otherWay = made.use().inverted() ? "no" : "yes";
-      if (trained.style() == null && trained.fit() != PicturePreparation.Fit.DRAWING) {
-        return made.use().inverted() || made.use().centred()
-            ? Optional.of(ImportNote.PICTURE_CHANGED.sentence())
-            : Optional.empty();
-      }
-      if (made.use().centred()) {
-        return Optional.of(ImportNote.PICTURE_CUT_OUT.sentence(otherWay));
-      }
-      PictureStyle style = KnownStyles.orAssumed(trained);
-      ItemLook look = ItemLook.of(made.item(), shape);
-      if (look.has(style)) {
-        return Optional.empty();
-      }
-      boolean light = style.ink().light();
-      // Where the ink was searched for in both ways, inverting would not find any.
-      boolean searched =
-          asked.fit() != Fit.WHOLE && (trained.style() != null || !made.hadSize(shape));
-      boolean bothWays = searched && asked.invert() == Invert.AUTO && shape.pictureChannels() == 1;
-      if (!bothWays && look.contrast(!light) > look.contrast(light)) {
-        return Optional.of(ImportNote.PICTURE_OPPOSITE.sentence(otherWay));
-      }
-      return Optional.of(
-          (searched ? ImportNote.PICTURE_WITHOUT_INK : ImportNote.PICTURE_NOT_CUT_OUT).sentence());
+  /**
+   * Names the likely cause, and the option to try, in case a model finds a picture unfamiliar.
+   * Returns empty if the preparation is no likely cause.
+   */
+  private Optional<String> doubt(Item.Picture asked, PredictionItem made) {
+    String otherWay = made.use().inverted() ? "no" : "yes";
+    if (trained.style() == null && trained.fit() != PicturePreparation.Fit.DRAWING) {
+      return made.use().inverted() || made.use().centred()
+          ? Optional.of(ImportNote.PICTURE_CHANGED.sentence())
+          : Optional.empty();
     }
+    if (made.use().centred()) {
+      return Optional.of(ImportNote.PICTURE_CUT_OUT.sentence(otherWay));
+    }
+    PictureStyle style = KnownStyles.orAssumed(trained);
+    ItemLook look = ItemLook.of(made.item(), shape);
+    if (look.has(style)) {
+      return Optional.empty();
+    }
+    boolean light = style.ink().light();
+    // Where the ink was searched for in both ways, inverting would not find any.
+    boolean searched =
+        asked.fit() != Fit.WHOLE && (trained.style() != null || !made.hadSize(shape));
+    boolean bothWays = searched && asked.invert() == Invert.AUTO && shape.pictureChannels() == 1;
+    if (!bothWays && look.contrast(!light) > look.contrast(light)) {
+      return Optional.of(ImportNote.PICTURE_OPPOSITE.sentence(otherWay));
+    }
+    return Optional.of(
+        (searched ? ImportNote.PICTURE_WITHOUT_INK : ImportNote.PICTURE_NOT_CUT_OUT).sentence());
   }
 }

@@ -28,6 +28,10 @@ record PictureRowStaging(FileStaging files, PictureStaging pictures, RowLabels l
     return new PictureRowStaging(files, new PictureStaging(files, upload.options()), labels);
   }
 
+  void forEach(ProfiledTable rows, boolean test, RowLabels.Visitor visitor) throws IOException {
+    labels.forEach(rows, test, files.faults(), visitor);
+  }
+
   void leaveOut(ItemOrigin origin, UnreadablePictureException why) {
     files
         .faults()

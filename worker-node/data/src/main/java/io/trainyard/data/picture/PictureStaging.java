@@ -18,7 +18,10 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.file.ChannelPixels;
 import io.trainyard.data.picture.file.DecodedPicture;
+import io.trainyard.data.picture.file.PendingPicture;
 import io.trainyard.data.picture.file.PendingPictures;
+import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import io.trainyard.data.picture.folder.PictureArchive;
@@ -27,6 +30,7 @@ import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedItemSource;
 import io.trainyard.data.staging.StagedItems;
+import io.trainyard.system.converter.HeifFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -51,6 +55,12 @@ public final class PictureStaging {
   private boolean coloured;
   private boolean lightOnDark = true;
 
+  /** Only a few pictures are sampled, because they are decoded twice. */
+  private static final int DEPTH_SAMPLES = 5;
+
+  private static final int MIN_BITS = 8;
+  private static final int ALL_BITS = 16;
+
   public PictureStaging(FileStaging files, UploadOptions options) {
     this.files = files;
     this.options = options;
@@ -68,7 +78,7 @@ public final class PictureStaging {
     if (size == null) {
       size = ItemSizeChoice.choose(archive).orElse(null);
     }
-    OptionalInt bits = BitDepthChoice.usedBits(archive);
+    OptionalInt bits = usedBits(archive);
     if (bits.isEmpty()) {
       return Optional.empty();
     }
@@ -139,6 +149,11 @@ public final class PictureStaging {
     files.add(place, item.pixels(), origin);
   }
 
+  /** Adds a picture that comes as pixels, in the same way as a picture file. */
+  public void add(SplitAndClass place, ItemOrigin origin, RgbPixels pixels) throws IOException {
+    add(place, origin, fit(new DecodedPicture(pixels, pixels.columns(), pixels.rows(), 0)));
+  }
+
   public void leaveOut(PictureArchive.Picture picture, UnreadablePictureException why) {
     files
         .faults()
@@ -205,5 +220,40 @@ public final class PictureStaging {
             IntStream.range(0, grey.size())
                 .forEach(i -> into.put(item.get(i * RgbPixels.CHANNELS)));
     return new StagedItemSource(staged, grey, NumberFormat.BYTE, TextSlots.NONE, firstChannel);
+  }
+
+  /**
+   * Returns how many of their 16 bits the pictures use; empty if they do not have 16 bits, or use
+   * all of them.
+   */
+  private static OptionalInt usedBits(PendingPictures archive) throws IOException {
+    int sampled = brightest(archive, DEPTH_SAMPLES);
+    if (sampled == 0 || bits(sampled) == ALL_BITS) {
+      return OptionalInt.empty();
+    }
+    int bits = bits(brightest(archive, Integer.MAX_VALUE));
+    return bits == ALL_BITS ? OptionalInt.empty() : OptionalInt.of(bits);
+  }
+
+  private static int bits(int brightest) {
+    return Math.max(MIN_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(brightest));
+  }
+
+  private static int brightest(PendingPictures archive, int pictures) throws IOException {
+    return PictureBatches.sample(archive, pictures, PictureStaging::brightestOf).stream()
+        .reduce(0, Math::max);
+  }
+
+  private static int brightestOf(PendingPicture picture)
+      throws IOException, UnreadablePictureException {
+    PicturePreparation plain = PicturePreparation.of(FIT);
+    // Converters spread the values of HEIC and AVIF files themselves.
+    return PictureMemory.withFile(
+        picture.bytes(),
+        picture::unpack,
+        file ->
+            HeifFile.matches(file)
+                ? 0
+                : PictureDecoder.decode(file, plain, picture.limit(), DecodedPicture::brightest));
   }
 }

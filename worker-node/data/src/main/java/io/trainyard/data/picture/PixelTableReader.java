@@ -6,11 +6,8 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.kind.Upload;
-import io.trainyard.data.picture.file.DecodedPicture;
 import io.trainyard.data.picture.file.UnreadablePictureException;
-import io.trainyard.data.picture.table.ConstantPixels;
 import io.trainyard.data.picture.table.NumberedColumns;
-import io.trainyard.data.picture.table.PictureLikeness;
 import io.trainyard.data.picture.table.PictureRowOptions;
 import io.trainyard.data.picture.table.PixelCells;
 import io.trainyard.data.picture.table.PixelSearch;
@@ -23,10 +20,12 @@ import io.trainyard.data.table.column.ColumnsBesidePictures;
 import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.Row;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.io.function.IOSupplier;
 
@@ -69,7 +68,7 @@ public final class PixelTableReader {
         options.isOpen() && upload.options().predict() != LabelKind.TAGS
             ? find(table, upload)
             : Optional.empty();
-    return found.isPresent() && PictureLikeness.holds(found.get(), table.rows())
+    return found.isPresent() && found.get().lookLikePictures(table.rows())
         ? new PixelTableReader(upload, table, found.get()).guess(options, otherwise)
         : otherwise.get();
   }
@@ -158,23 +157,42 @@ public final class PixelTableReader {
 
   private void add(ProfiledTable rows, PixelCells place, boolean test, PictureRowStaging staging)
       throws IOException {
-    PictureStaging pictures = staging.pictures();
-    staging
-        .labels()
-        .forEach(
-            rows,
-            test,
-            staging.files().faults(),
-            (row, label, origin) -> {
-              try {
-                int[] pixels = place.read(row::cell);
-                DecodedPicture picture =
-                    new DecodedPicture(place.picture(pixels), place.columns(), place.rows(), 0);
-                pictures.add(label, origin, pictures.fit(picture));
-                constant.add(pixels);
-              } catch (UnreadablePictureException e) {
-                staging.leaveOut(origin, e);
-              }
-            });
+    staging.forEach(
+        rows,
+        test,
+        (row, label, origin) -> {
+          try {
+            int[] pixels = place.read(row::cell);
+            staging.pictures().add(label, origin, place.picture(pixels));
+            constant.add(pixels);
+          } catch (UnreadablePictureException e) {
+            staging.leaveOut(origin, e);
+          }
+        });
+  }
+
+  /** Finds the pixels that are the same in all pictures. Not thread-safe. */
+  private static final class ConstantPixels {
+    private final BitSet varying = new BitSet();
+    private int[] first = {};
+
+    void add(int[] pixels) {
+      if (first.length == 0) {
+        first = pixels;
+      }
+      for (int at = varying.nextClearBit(0);
+          at < pixels.length;
+          at = varying.nextClearBit(at + 1)) {
+        varying.set(at, pixels[at] != first[at]);
+      }
+    }
+
+    /** Returns the value of each constant pixel by its position. */
+    Map<Integer, Integer> values() {
+      return IntStream.range(0, first.length)
+          .filter(at -> !varying.get(at))
+          .boxed()
+          .collect(Collectors.toMap(at -> at, at -> first[at]));
+    }
   }
 }

@@ -15,11 +15,13 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
+import io.trainyard.data.recording.folder.SensorArchive;
+import io.trainyard.data.recording.folder.TableArchive;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.split.SplitItems;
 import io.trainyard.data.staging.Arrangement;
-import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
@@ -42,18 +44,40 @@ import java.util.stream.Stream;
  * Reads recordings in any form as a dataset. The files are read twice, first to plan the items and
  * then to stage them. Blocking; not thread-safe.
  */
-final class RecordingDatasetReader {
+public final class RecordingDatasetReader implements DataReader {
   private static final int NAMED = 10;
   private static final Map<String, String> APART = Map.of("joinFiles", "false");
 
-  private RecordingDatasetReader() {}
+  /** Takes archives of recordings, and whatever the user asks to be read as recordings. */
+  @Override
+  public boolean recognises(Upload upload) throws IOException {
+    UploadOptions options = upload.options();
+    if ((options.series().as() != null && !options.series().wantsSeries())
+        || options.series().wantsForecast()) {
+      return false;
+    }
+    Optional<SensorArchive> sensors =
+        SensorArchive.open(upload.file(), upload.folder(), options, List.of());
+    if (sensors.isPresent()) {
+      sensors.get().close();
+      return true;
+    }
+    Optional<TableArchive> archive = TableArchive.open(upload.file(), List.of(), false);
+    if (archive.isEmpty()) {
+      return options.series().wantsSeries();
+    }
+    try (TableArchive open = archive.get()) {
+      return options.series().wantsSeries() || open.looksLikeRecordings();
+    }
+  }
 
   /**
    * Reads a table, a .ts file, or an archive of these.
    *
    * @throws TrainyardException INVALID_DATASET if the data is rejected as a whole
    */
-  static ParsedDataset read(Upload upload) throws IOException {
+  @Override
+  public ParsedDataset read(Upload upload) throws IOException {
     UploadOptions options = upload.options();
     RecordingContext context = RecordingContext.of(options, upload.folder(), null, List.of());
     try (TrackFile tracks = TrackFile.open(upload.file(), context, null)) {
@@ -136,7 +160,7 @@ final class RecordingDatasetReader {
       ItemStaging staging, RecordingPlanner.Plan plan, RecordingStaging recordings)
       throws IOException {
     List<String> warnings = new ArrayList<>(recordings.warnings());
-    warnings.addAll(DatasetCheck.check(staging, plan.numbers().isPresent()));
+    warnings.addAll(staging.check(plan.numbers().isPresent()));
     StagedPool pool = staging.pool(recordings.itemBytes(), plan.numbers().isPresent());
     SplitChoice choice = new SplitChoice(pool, staging.holdOut());
     Arrangement arrangement =
@@ -149,7 +173,7 @@ final class RecordingDatasetReader {
         new SeriesPreparation(scales, plan.steps(), plan.source(), number);
     Function<StagedItems, IndexedItems> items = some -> standardised(some, preparation);
     List<ItemSample> samples =
-        RecordingSamples.pick(items.apply(pool.training()), preparation, pool.classes());
+        new RecordingData(preparation).samples(items.apply(pool.training()), pool.classes());
     SplitItems.Preview preview =
         new SplitItems.Preview(List.of(), preparation.channelNames(), samples, List.of());
     return new SplitItems(staging, choice, arrangement)

@@ -1,7 +1,7 @@
 package io.trainyard.data.recording;
 
 import io.trainyard.data.heuristics.Shares;
-import io.trainyard.data.staging.DatasetCheck;
+import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.column.TableColumn;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ record RecordingDetection(TableHead head, ColumnRoles roles) {
   /** Returns whether the plan for such a table leaves no doubt. */
   static boolean isClear(RecordingPlanner.Plan plan) {
     return plan.source().windows() == null
-        ? plan.usualRun() >= MIN_STEPS && plan.tracks() >= DatasetCheck.MIN_ITEMS_WITHOUT_TEST
+        ? plan.usualRun() >= MIN_STEPS && plan.tracks() >= ItemStaging.MIN_ITEMS_WITHOUT_TEST
         : plan.usualRun() >= 2 * MIN_STEPS
             && plan.numbers().isEmpty()
             && plan.allSteps() >= MIN_WINDOWS * plan.steps() / 2;

@@ -11,7 +11,6 @@ import io.trainyard.data.split.DuplicateItems;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
-import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.StagedGroups;
@@ -125,6 +124,6 @@ final class RecordingGroups {
               ? "The recordings are of too few persons for training, validation and test data. Add others, or let the splits share persons (--group none)."
               : "Too few recordings differ and do not overlap for training, validation and test data. Add others, or choose shorter windows (--window).");
     }
-    return pool.numberLabel() ? Optional.empty() : DatasetCheck.checkSplit(pool.balance(splits));
+    return pool.numberLabel() ? Optional.empty() : pool.balance(splits).checkSplit();
   }
 }

@@ -54,7 +54,7 @@ public final class TableUploadReader implements DataReader {
       text.checkLabel(options.label());
       if (TsFile.startsLike(text.head())) {
         refuseHorizon(options);
-        return RecordingDatasetReader.read(upload);
+        return new RecordingDatasetReader().read(upload);
       }
       ProfiledTable table = ProfiledTable.of(text, options);
       return PixelTableReader.read(upload, table, () -> read(upload, table));

@@ -48,6 +48,15 @@ public record ClassCounts(List<String> names, long[] training, long[] test, long
     }
   }
 
+  /**
+   * Throws INVALID_DATASET if a split by time or by groups leaves only one class to train on.
+   * Otherwise warns of the classes that it leaves only in the test data.
+   */
+  public Optional<DataWarning> checkSplit() {
+    checkTrainable();
+    return onlyTested();
+  }
+
   private List<String> trained() {
     return IntStream.range(0, names.size())
         .filter(i -> training[i] > 0)

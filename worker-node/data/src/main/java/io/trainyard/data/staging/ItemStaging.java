@@ -1,5 +1,7 @@
 package io.trainyard.data.staging;
 
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
@@ -14,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * deletes the files.
  */
 public final class ItemStaging implements Closeable {
+  /** Without a test set, one item in six is held out, so there must be at least six. */
+  public static final int MIN_ITEMS_WITHOUT_TEST = 6;
 
   private final Map<Split, StagedItemFile> files = new EnumMap<>(Split.class);
   private final HoldOut holdOut;
@@ -118,6 +123,34 @@ public final class ItemStaging implements Closeable {
     long[] validation = file(Split.VALIDATION).counts(positions);
     Arrays.setAll(training, i -> training[i] + validation[i]);
     return ClassCounts.of(classes.sortedNames(), training, file(Split.TEST).counts(positions));
+  }
+
+  /**
+   * Checks the dataset after its last item, and returns warnings, one sentence each. Throws
+   * INVALID_DATASET if more than half of the items are invalid or training would be pointless.
+   *
+   * @param numbers whether the label is a number or tags, so that there are no classes to check
+   */
+  public List<String> check(boolean numbers) {
+    if (faults.count() > items()) {
+      throw faultyItems("More than half of the items are invalid. Are the options right?");
+    }
+    ClassCounts balance = balance();
+    if (!numbers) {
+      balance.checkTrainable();
+    }
+    if (holdOut.share() == 0 && balance.testItems() == 0 && items() < MIN_ITEMS_WITHOUT_TEST) {
+      TrainyardException tooFew =
+          DatasetErrors.invalidFile(ReasonCode.TOO_FEW_ITEMS, MIN_ITEMS_WITHOUT_TEST);
+      throw faults.count() == 0 ? tooFew : faultyItems(tooFew.problem().detail());
+    }
+    return numbers
+        ? List.of()
+        : Stream.concat(balance.warnings().stream(), classes.warnings().stream()).toList();
+  }
+
+  private TrainyardException faultyItems(String remedy) {
+    return DatasetErrors.faultyItems(faults.count(), items(), faults.first(), remedy);
   }
 
   @Override

@@ -5,15 +5,20 @@ import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.item.TextSlots;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,22 +68,7 @@ public record ParsedDataset(
   }
 
   public ParsedDataset with(Preparation completed) {
-    return new ParsedDataset(
-        kind,
-        training,
-        validation,
-        test,
-        balance,
-        features,
-        columns,
-        rows,
-        faultCount,
-        firstFaults,
-        warnings,
-        completed,
-        tableColumns,
-        arrangement,
-        stagedFiles);
+    return with(warnings, completed, arrangement);
   }
 
   /** Returns a copy with a further warning, which comes first. */
@@ -90,6 +80,14 @@ public record ParsedDataset(
             arrangement.origins(),
             arrangement.columns(),
             Stream.concat(Stream.of(warning), arrangement.warnings().stream()).toList());
+    return with(
+        Stream.concat(Stream.of(warning.sentence()), warnings.stream()).toList(),
+        preparation,
+        warned);
+  }
+
+  private ParsedDataset with(
+      List<String> newWarnings, @Nullable Preparation newPreparation, Arrangement newArrangement) {
     return new ParsedDataset(
         kind,
         training,
@@ -101,10 +99,10 @@ public record ParsedDataset(
         rows,
         faultCount,
         firstFaults,
-        Stream.concat(Stream.of(warning.sentence()), warnings.stream()).toList(),
-        preparation,
+        newWarnings,
+        newPreparation,
         tableColumns,
-        warned,
+        newArrangement,
         stagedFiles);
   }
 
@@ -172,5 +170,45 @@ public record ParsedDataset(
   @Override
   public void close() throws IOException {
     stagedFiles.close();
+  }
+
+  /** Items that were staged in one class, with labels of several values. Thread-safe. */
+  private record RelabelledItems(
+      IndexedItems plain, int classes, LabelCodec labelCodec, IntFunction<double[]> labels)
+      implements IndexedItems {
+    @Override
+    public long items() {
+      return plain.items();
+    }
+
+    @Override
+    public ItemShape itemShape() {
+      return plain.itemShape();
+    }
+
+    @Override
+    public NumberFormat format() {
+      return plain.format();
+    }
+
+    @Override
+    public TextSlots texts() {
+      return plain.texts();
+    }
+
+    @Override
+    public void read(long index, ByteBuffer into) throws IOException {
+      plain.read(index, into);
+    }
+
+    @Override
+    public int label(long index) {
+      return 0;
+    }
+
+    @Override
+    public double[] labelValues(long index) {
+      return labels.apply(Math.toIntExact(index));
+    }
   }
 }

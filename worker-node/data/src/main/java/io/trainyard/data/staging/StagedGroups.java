@@ -1,7 +1,6 @@
 package io.trainyard.data.staging;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.nio.file.Files;
@@ -17,10 +16,7 @@ public record StagedGroups(Path file, boolean byTime) {
   static StagedGroups write(Path file, int[] groups, boolean byTime) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(groups.length * Integer.BYTES);
     bytes.asIntBuffer().put(groups);
-    try (OutputStream out = Files.newOutputStream(file)) {
-      out.write(bytes.array());
-    }
-    return new StagedGroups(file, byTime);
+    return new StagedGroups(Files.write(file, bytes.array()), byTime);
   }
 
   public int[] read() throws IOException {

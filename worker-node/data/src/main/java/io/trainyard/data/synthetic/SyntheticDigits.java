@@ -4,6 +4,8 @@ import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SeedMixer;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -21,6 +23,25 @@ public record SyntheticDigits(long items, long seed) implements IndexedItems {
   private static final double BOX = 20;
   private static final long LABEL_SALT = 0x4C4142454CL;
 
+  private static final int ARC_STEPS = 12;
+
+  /**
+   * The strokes of each digit, in the order of the labels. A stroke is a polyline in a box of 1x1
+   * with y pointing down, given as alternating x and y.
+   */
+  private static final List<List<double[]>> GLYPHS =
+      List.of(
+          List.of(arc(0.5, 0.5, 0.32, 0.45, 0, 360)),
+          List.of(line(0.32, 0.22, 0.52, 0.05, 0.52, 0.95)),
+          List.of(arc(0.5, 0.3, 0.3, 0.25, 190, 395), line(0.75, 0.44, 0.2, 0.94, 0.82, 0.94)),
+          List.of(arc(0.47, 0.28, 0.28, 0.23, 200, 450), arc(0.47, 0.72, 0.32, 0.23, 270, 520)),
+          List.of(line(0.62, 0.05, 0.16, 0.64, 0.86, 0.64), line(0.66, 0.4, 0.66, 0.96)),
+          List.of(line(0.78, 0.06, 0.28, 0.06, 0.24, 0.46), arc(0.47, 0.67, 0.31, 0.27, 230, 510)),
+          List.of(line(0.68, 0.04, 0.4, 0.28, 0.22, 0.62), arc(0.49, 0.69, 0.28, 0.26, 0, 360)),
+          List.of(line(0.18, 0.07, 0.82, 0.07, 0.42, 0.96)),
+          List.of(arc(0.5, 0.27, 0.25, 0.22, 0, 360), arc(0.5, 0.72, 0.3, 0.24, 0, 360)),
+          List.of(arc(0.5, 0.31, 0.28, 0.26, 0, 360), line(0.78, 0.34, 0.74, 0.6, 0.56, 0.96)));
+
   @Override
   public ItemShape itemShape() {
     return SHAPE;
@@ -28,13 +49,12 @@ public record SyntheticDigits(long items, long seed) implements IndexedItems {
 
   @Override
   public int classes() {
-    return DigitGlyph.DIGITS.size();
+    return GLYPHS.size();
   }
 
   @Override
   public int label(long index) {
-    return (int)
-        Long.remainderUnsigned(SeedMixer.mix(seed ^ LABEL_SALT, index), DigitGlyph.DIGITS.size());
+    return (int) Long.remainderUnsigned(SeedMixer.mix(seed ^ LABEL_SALT, index), GLYPHS.size());
   }
 
   @Override
@@ -42,7 +62,7 @@ public record SyntheticDigits(long items, long seed) implements IndexedItems {
     SplittableRandom random = new SplittableRandom(SeedMixer.mix(seed, index));
     StrokeCanvas canvas = new StrokeCanvas(SIDE);
     Pen pen = Pen.random(random);
-    for (double[] stroke : DigitGlyph.DIGITS.get(label(index)).strokes()) {
+    for (double[] stroke : GLYPHS.get(label(index))) {
       pen.draw(stroke, canvas, random);
     }
     if (random.nextInt(5) == 0) {
@@ -105,5 +125,20 @@ public record SyntheticDigits(long items, long seed) implements IndexedItems {
         lastY = toY;
       }
     }
+  }
+
+  private static double[] line(double... points) {
+    return points;
+  }
+
+  /** Part of an ellipse; the angles are in degrees, clockwise from the right. */
+  private static double[] arc(double x, double y, double rx, double ry, double from, double to) {
+    List<Double> points = new ArrayList<>();
+    for (int i = 0; i <= ARC_STEPS; i++) {
+      double angle = StrictMath.toRadians(from + (to - from) * i / ARC_STEPS);
+      points.add(x + rx * StrictMath.cos(angle));
+      points.add(y + ry * StrictMath.sin(angle));
+    }
+    return points.stream().mapToDouble(Double::doubleValue).toArray();
   }
 }

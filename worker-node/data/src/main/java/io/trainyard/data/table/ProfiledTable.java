@@ -1,6 +1,8 @@
 package io.trainyard.data.table;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ReadingOptions.Missing;
 import io.trainyard.contract.dataset.SeriesOptions;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -8,6 +10,7 @@ import io.trainyard.contract.dataset.ZeroCells;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.DatasetFaults;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnProfile;
@@ -221,6 +224,18 @@ public record ProfiledTable(
   /** All rows again, in the same order; those of another width go to the receiver. */
   public DataRows.Source rowsAnd(RaggedRows ragged) {
     return () -> DataRows.open(text, layout, ragged, skipped);
+  }
+
+  /** All rows again; those of another width are added to the faults. */
+  public DataRows.Source rowsReportingTo(DatasetFaults faults) {
+    return rowsAnd(
+        (line, cells) ->
+            faults.add(
+                DatasetFault.ofLine(
+                    text.name(),
+                    line,
+                    null,
+                    ImportNote.FAULT_CELLS.sentence(cells, layout.width()))));
   }
 
   /** The rows that have the width of the table. */

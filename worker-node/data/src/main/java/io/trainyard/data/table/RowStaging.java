@@ -70,15 +70,9 @@ final class RowStaging {
     String file = table.text().name();
     DatasetFaults faults = staging.faults();
     String className = table.layout().names().get(classColumn);
-    int width = table.layout().width();
-    DataRows.RaggedRows ragged =
-        (line, cells) ->
-            faults.add(
-                DatasetFault.ofLine(
-                    file, line, null, ImportNote.FAULT_CELLS.sentence(cells, width)));
     ByteBuffer item =
         ByteBuffer.allocate(kept.bytes() + texts.bytes() + LabelCells.bytes(labels.isNumber()));
-    try (DataRows rows = table.rowsAnd(ragged).open()) {
+    try (DataRows rows = table.rowsReportingTo(faults).open()) {
       Row row = new Row();
       while (rows.read(row)) {
         String name = labels.name(row.cell(classColumn));

@@ -18,7 +18,6 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.split.SplitItems;
-import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging;
@@ -238,7 +237,7 @@ public final class TableDatasetReader {
     List<String> all = new ArrayList<>(warnings);
     all.addAll(texts.warnings());
     TableColumn label = TableColumn.labelAmong(columns);
-    all.addAll(DatasetCheck.check(staging, label.isNumberLabel() || tags != null));
+    all.addAll(staging.check(label.isNumberLabel() || tags != null));
     List<TableColumn> inputs = inputs(columns);
     int rowBytes =
         new StagedCells(inputs).bytes() + texts.bytes() + LabelCells.bytes(label.isNumberLabel());

@@ -36,14 +36,10 @@ public record TextFolderReader(boolean besideSounds) implements DataReader {
 
   @Override
   public boolean recognises(Upload upload) throws IOException {
-    long[] surplus = {0};
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
-      zip.forEach(
-          (path, entry) ->
-              surplus[0] +=
-                  path.ending().equals("txt") ? 1 : isPicture(path) ? -TEXTS_PER_PICTURE : 0);
+      long texts = zip.count(path -> path.ending().equals("txt"));
+      return texts - TEXTS_PER_PICTURE * zip.count(TextFolderReader::isPicture) > 1;
     }
-    return surplus[0] > 1;
   }
 
   /** A file without an ending beside the folders, such as README, says nothing. */

@@ -93,7 +93,7 @@ class IdxFaultsTest {
     InvalidIdxFileException error =
         catchThrowableOfType(
             InvalidIdxFileException.class,
-            () -> IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, 5_000));
+            () -> IdxFile.open(IdxFileRole.TRAIN_IMAGES, file, folder, 5_000));
 
     checkError(error, 4, "more than the limit of 5000");
   }
@@ -117,7 +117,7 @@ class IdxFaultsTest {
     return catchThrowableOfType(
         InvalidIdxFileException.class,
         () ->
-            IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, StagingLimits.MAX_FILE_BYTES)
+            IdxFile.open(IdxFileRole.TRAIN_IMAGES, file, folder, StagingLimits.MAX_FILE_BYTES)
                 .close());
   }
 

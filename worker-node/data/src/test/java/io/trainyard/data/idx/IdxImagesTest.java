@@ -23,13 +23,13 @@ class IdxImagesTest {
     byte[] bytes = IdxFileBytes.images(5, 2, 3);
     Path file = IdxFileBytes.write(folder, "images", packed ? IdxFileBytes.gzip(bytes) : bytes);
 
-    try (IdxImages images = open(file)) {
+    try (IdxFile images = open(file)) {
       ByteBuffer items = ByteBuffer.allocate(12);
       images.read(4, items);
       images.read(1, items);
 
       assertThat(images.items()).isEqualTo(5);
-      assertThat(images.itemShape()).isEqualTo(ItemShape.of(2, 3));
+      assertThat(images.header().itemShape()).isEqualTo(ItemShape.of(2, 3));
       assertThat(items.array()).containsExactly(24, 25, 26, 27, 28, 29, 6, 7, 8, 9, 10, 11);
     }
   }
@@ -47,8 +47,8 @@ class IdxImagesTest {
         IdxFileBytes.write(folder, "images.gz", IdxFileBytes.gzip(IdxFileBytes.images(3, 2, 2)));
     Path staging = Files.createDirectory(folder.resolve("staging"));
 
-    try (IdxImages images =
-        IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, staging, StagingLimits.MAX_FILE_BYTES)) {
+    try (IdxFile images =
+        IdxFile.open(IdxFileRole.TRAIN_IMAGES, file, staging, StagingLimits.MAX_FILE_BYTES)) {
       assertThat(images.items()).isEqualTo(3);
       assertThat(filesIn(staging)).isEqualTo(1);
     }
@@ -57,13 +57,13 @@ class IdxImagesTest {
   }
 
   private ItemShape shapeOf(byte[] bytes) throws IOException {
-    try (IdxImages images = open(IdxFileBytes.write(folder, "shaped", bytes))) {
-      return images.itemShape();
+    try (IdxFile images = open(IdxFileBytes.write(folder, "shaped", bytes))) {
+      return images.header().itemShape();
     }
   }
 
-  private IdxImages open(Path file) throws IOException {
-    return IdxImages.open(IdxFileRole.TRAIN_IMAGES, file, folder, StagingLimits.MAX_FILE_BYTES);
+  private IdxFile open(Path file) throws IOException {
+    return IdxFile.open(IdxFileRole.TRAIN_IMAGES, file, folder, StagingLimits.MAX_FILE_BYTES);
   }
 
   private static long filesIn(Path folder) throws IOException {

@@ -258,7 +258,7 @@ class PictureFolderReaderTest extends PictureReaderFixture {
       ByteBuffer item = ByteBuffer.allocate(dataset.training().itemBytes());
       dataset.training().read(0, item);
 
-      byte[] png = ItemPng.encodePng(dataset.training().itemShape(), item, 64).orElseThrow();
+      byte[] png = PictureData.encodePng(dataset.training().itemShape(), item, 64).orElseThrow();
 
       BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
       assertThat(List.of(image.getWidth(), image.getHeight())).containsExactly(8, 8);

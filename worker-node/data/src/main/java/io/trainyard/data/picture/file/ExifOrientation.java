@@ -123,11 +123,11 @@ public final class ExifOrientation {
 
   private static Optional<Integer> exifStartInPng(ByteBuffer file) {
     int at = Long.BYTES;
-    while (at + Long.BYTES < file.limit() && file.getInt(at + 4) != PngChunkCheck.END) {
+    while (at + Long.BYTES < file.limit() && file.getInt(at + 4) != PictureLimits.PNG_END) {
       if (file.getInt(at + 4) == PNG_CHUNK) {
         return Optional.of(at + Long.BYTES);
       }
-      at += PngChunkCheck.CHUNK_OVERHEAD + file.getInt(at);
+      at += PictureLimits.PNG_CHUNK_OVERHEAD + file.getInt(at);
     }
     return Optional.empty();
   }

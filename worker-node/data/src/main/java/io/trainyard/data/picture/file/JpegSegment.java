@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.file;
 
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ record JpegSegment(int marker, int start, int end, boolean pixelsBegun) {
   private static final int END_OF_PICTURE = 0xD9;
   private static final int MARKER = 0xFF;
   private static final int HEAD_BYTES = 4;
+
+  /** Where the data of a frame header states the number of colours. */
+  private static final int COLOURS_AT = 5;
 
   /**
    * Returns the segments of the first picture, as the decoder finds them. Phones append previews,
@@ -38,5 +42,30 @@ record JpegSegment(int marker, int start, int end, boolean pixelsBegun) {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns whether the pixels are spread over several scans, as in progressive files. The decoder
+   * then keeps all of them in native memory, and passes over them for each scan.
+   */
+  static boolean hasSeveralScans(byte[] file) {
+    int colours = 0;
+    for (Iterator<JpegSegment> all = in(file).iterator(); all.hasNext(); ) {
+      JpegSegment segment = all.next();
+      if (isFrameHeader(segment.marker()) && segment.start() + COLOURS_AT < file.length) {
+        colours = file[segment.start() + COLOURS_AT];
+        if ((segment.marker() & 3) == 2) {
+          return true; // progressive
+        }
+      }
+      if (segment.marker() == START_OF_SCAN && segment.start() < file.length) {
+        return file[segment.start()] < colours;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isFrameHeader(int marker) {
+    return marker == 0xC0 || (marker > 0xC0 && marker <= 0xCF && marker % 4 != 0);
   }
 }

@@ -7,7 +7,9 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.system.converter.HeifConverter;
 import io.trainyard.system.converter.HeifFile;
 import java.awt.image.BufferedImage;
+import java.awt.image.WritableRaster;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.imageio.ImageReadParam;
@@ -23,6 +25,9 @@ public final class PictureDecoder {
 
   /** Drawings may be decoded at a reduced size, down to this many pixels a side. */
   private static final int MAX_DRAWING_SIDE = 1024;
+
+  private static final int DEEP_BITS = 16;
+  private static final int DEEP_WHITE = (1 << DEEP_BITS) - 1;
 
   private PictureDecoder() {}
 
@@ -174,10 +179,10 @@ public final class PictureDecoder {
   private static DecodedPicture convert(
       BufferedImage image, Header header, PicturePreparation preparation, int orientation)
       throws UnreadablePictureException {
-    int brightest = DeepSamples.brightest(image);
+    int brightest = brightest(image);
     Integer white = preparation.white();
     if (white != null) {
-      DeepSamples.spread(image, white);
+      brighten(image, white);
     }
     RgbPixels pixels = RgbPixels.of(image, preparation.fit() == Fit.DRAWING);
     boolean sideways = ExifOrientation.isSideways(orientation);
@@ -186,5 +191,41 @@ public final class PictureDecoder {
         sideways ? header.rows() : header.columns(),
         sideways ? header.columns() : header.rows(),
         brightest);
+  }
+
+  /** The largest value of a colour; 0 if the picture does not have 16 bits. */
+  private static int brightest(BufferedImage image) {
+    int brightest = 0;
+    int[] line = new int[image.getWidth()];
+    for (int band = 0; band < deepBands(image); band++) {
+      for (int row = 0; row < image.getHeight(); row++) {
+        image.getRaster().getSamples(0, row, line.length, 1, band, line);
+        brightest = Math.max(brightest, Arrays.stream(line).max().orElse(0));
+      }
+    }
+    return brightest;
+  }
+
+  /**
+   * Scales a picture with 16 bits per channel in place, so that the given value and all above it
+   * become white. Many cameras and scanners use only 10 to 14 of the bits.
+   */
+  private static void brighten(BufferedImage image, int white) {
+    WritableRaster raster = image.getRaster();
+    int[] line = new int[image.getWidth()];
+    for (int band = 0; band < deepBands(image); band++) {
+      for (int row = 0; row < image.getHeight(); row++) {
+        raster.getSamples(0, row, line.length, 1, band, line);
+        Arrays.setAll(line, i -> (int) Math.min(DEEP_WHITE, (long) line[i] * DEEP_WHITE / white));
+        raster.setSamples(0, row, line.length, 1, band, line);
+      }
+    }
+  }
+
+  /** Counts the colour bands of a picture with 16 bits per channel; 0 for other pictures. */
+  private static int deepBands(BufferedImage image) {
+    int colours = image.getColorModel().getNumColorComponents();
+    boolean deep = image.getSampleModel().getSampleSize(0) == DEEP_BITS;
+    return deep && image.getRaster().getNumBands() >= colours ? colours : 0;
   }
 }

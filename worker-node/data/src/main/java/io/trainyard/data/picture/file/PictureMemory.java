@@ -80,13 +80,14 @@ public final class PictureMemory {
         switch (format) {
           // Several scans take native memory, which is less scarce, so a part of it counts.
           case JPEG ->
-              decoded * RgbPixels.CHANNELS + (JpegScans.areSeveral(file) ? 2 * header.pixels() : 0);
+              decoded * RgbPixels.CHANNELS
+                  + (JpegSegment.hasSeveralScans(file) ? 2 * header.pixels() : 0);
           case PNG, GIF -> deepest;
           case BMP -> deepest + file.length;
           case WEBP -> deepest + WebpMemoryLimit.MAX_BYTES;
           case TIFF ->
-              decoded * TiffBlockCheck.pixelBytes(reader)
-                  + 2 * (long) TiffBlockCheck.blockBytes(reader);
+              decoded * PictureLimits.tiffPixelBytes(reader)
+                  + 2 * (long) PictureLimits.tiffBlockBytes(reader);
         };
     return decoder
         + (long) LINES * header.columns() * DEEPEST_PIXEL_BYTES

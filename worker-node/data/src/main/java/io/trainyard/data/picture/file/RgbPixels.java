@@ -5,6 +5,11 @@ import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferByte;
 import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import javax.imageio.ImageIO;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /**
  * A picture as red, green and blue bytes, row by row, without transparency. Thread-safe as long as
@@ -85,6 +90,17 @@ public record RgbPixels(int rows, int columns, byte[] rgb) {
       grey[i] = (byte) ((299 * red + 587 * green + 114 * blue + 500) / 1000);
     }
     return grey;
+  }
+
+  public byte[] toPng() throws IOException {
+    BufferedImage image = new BufferedImage(columns, rows, BufferedImage.TYPE_3BYTE_BGR);
+    image.getRaster().setDataElements(0, 0, columns, rows, rgb);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    // By default, ImageIO would create a temporary file for each picture.
+    try (ImageOutputStream png = new MemoryCacheImageOutputStream(out)) {
+      ImageIO.write(image, "png", png);
+    }
+    return out.toByteArray();
   }
 
   /** Returns a picture of the given size with this one in its middle. */

@@ -89,7 +89,7 @@ record PaperRemoval(ChannelPixels picture, boolean light, PictureStyle.Ink style
 
   private Optional<FoundInk> drawing(ChannelPixels all, float contrast, boolean shaded) {
     InkParts parts = new InkParts(all);
-    List<Part> chosen = PartChoice.of(parts, style);
+    List<Part> chosen = parts.ofDrawing(style);
     if (chosen.isEmpty()) {
       return Optional.empty();
     }

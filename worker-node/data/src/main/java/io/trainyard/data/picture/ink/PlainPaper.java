@@ -6,7 +6,6 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.file.ChannelPixels;
 import io.trainyard.data.picture.file.RgbPixels;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +46,7 @@ record PlainPaper(List<Integer> colour, boolean light, boolean framed, boolean s
     InterleavedOrder order = new InterleavedOrder(items.items());
     List<Sample> samples = new ArrayList<>();
     for (int i = 0; i < Math.min(SAMPLES, items.items()); i++) {
-      samples.add(sample(read(items, order.indexAt(i)), items.itemShape()));
+      samples.add(sample(items.bytesOf(order.indexAt(i)), items.itemShape()));
     }
     double paper = median(samples, Sample::paper);
     boolean light = median(samples, sample -> sample.light() ? 1 : 0) > 0;
@@ -71,12 +70,6 @@ record PlainPaper(List<Integer> colour, boolean light, boolean framed, boolean s
             light,
             framed >= MIN_FRAMED_SHARE * alike.size(),
             solid >= MIN_SOLID_SHARE * alike.size()));
-  }
-
-  static byte[] read(IndexedItems items, long index) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(items.itemBytes());
-    items.read(index, bytes);
-    return bytes.array();
   }
 
   private static Sample sample(byte[] item, ItemShape shape) {

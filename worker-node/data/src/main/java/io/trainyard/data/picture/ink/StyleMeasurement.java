@@ -104,7 +104,7 @@ public final class StyleMeasurement {
     InterleavedOrder order = new InterleavedOrder(items.items());
     for (long i = 0; i < items.items(); i++) {
       long index = order.indexAt(i);
-      ItemLook look = ItemLook.of(PlainPaper.read(items, index), items.itemShape());
+      ItemLook look = ItemLook.of(items.bytesOf(index), items.itemShape());
       if (i < typicalPictures) {
         int label = classes ? items.label(index) : 0;
         observe(look, (property, value) -> of(property).add(value, label));

@@ -5,12 +5,17 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.table.file.DataRows;
+import io.trainyard.data.table.file.Row;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +36,15 @@ public record PixelCells(List<Integer> positions, int rows, int columns, Clue cl
   private static final Pattern BLANKS = Pattern.compile("\\s+");
   private static final Pattern DECIMAL =
       Pattern.compile("\\d{1,3}([.,]\\d{1,20})?([eE]\\+?\\d{1,2})?");
+
+  private static final int MAX_SAMPLED_ROWS = 200;
+  private static final int MAX_SAMPLED_PIXELS = 1_000_000;
+
+  /** Pictures use the upper half of the range from 0 to 255. */
+  private static final int BRIGHT = 128;
+
+  /** Neighbouring pixels differ by at most this fraction of the difference between distant ones. */
+  private static final double NEAR = 0.85;
 
   /** What the names of columns say about their cells. */
   public enum Clue {
@@ -143,5 +157,59 @@ public record PixelCells(List<Integer> positions, int rows, int columns, Clue cl
   public String describe(List<String> names) {
     String first = names.get(positions.get(0));
     return isOneCell() ? first : first + " ... " + names.get(positions.get(positions.size() - 1));
+  }
+
+  /**
+   * Tells pictures from counts and measurements that happen to fill a square. The cells of the
+   * first rows must have the range of pixels, and either their names or the look of pictures.
+   */
+  public boolean lookLikePictures(DataRows.Source table) throws IOException {
+    List<int[]> sample = sample(table);
+    return sample.stream().flatMapToInt(IntStream::of).anyMatch(pixel -> pixel >= BRIGHT)
+        && (clue == Clue.PIXELS || hasNeighbours(sample, columns));
+  }
+
+  /** Returns empty unless most rows can be read. */
+  private List<int[]> sample(DataRows.Source table) throws IOException {
+    List<int[]> sample = new ArrayList<>();
+    int wanted = Math.max(2, Math.min(MAX_SAMPLED_ROWS, MAX_SAMPLED_PIXELS / size()));
+    int unreadable = 0;
+    try (DataRows all = table.open()) {
+      for (Row row = new Row(); sample.size() + unreadable < wanted && all.read(row); ) {
+        try {
+          sample.add(read(row::cell));
+        } catch (UnreadablePictureException e) {
+          unreadable++;
+        }
+      }
+    }
+    return sample.size() > unreadable ? sample : List.of();
+  }
+
+  /**
+   * A pixel is like the one beside it and the one below it. In a signal over time, only the next
+   * value is near; with a period of one line, the value two lines on is as near as that below.
+   */
+  private static boolean hasNeighbours(List<int[]> sample, int width) {
+    double[] means = new double[sample.get(0).length];
+    Arrays.setAll(
+        means, at -> sample.stream().mapToInt(pixels -> pixels[at]).average().orElseThrow());
+    double apart = difference(sample, means, width / 2);
+    double below = difference(sample, means, width);
+    return difference(sample, means, 1) < NEAR * apart
+        && below < NEAR * apart
+        && below < NEAR * difference(sample, means, 2 * width);
+  }
+
+  /** The mean square of the differences between cells so far apart, without what all rows share. */
+  private static double difference(List<int[]> sample, double[] means, int distance) {
+    double sum = 0;
+    for (int[] pixels : sample) {
+      for (int at = distance; at < pixels.length; at++) {
+        double step = pixels[at] - means[at] - (pixels[at - distance] - means[at - distance]);
+        sum += step * step;
+      }
+    }
+    return sum / (means.length - distance);
   }
 }

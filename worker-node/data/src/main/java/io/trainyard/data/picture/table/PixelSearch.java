@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Finds the columns of a table that have the form of pixels. {@link PictureLikeness} tells whether
- * they are.
+ * Finds the columns of a table that have the form of pixels. {@link PixelCells#lookLikePictures}
+ * tells whether they are.
  */
 public record PixelSearch(List<String> names, DataRows.Source rows) {
   private static final int TRIED_ROWS = 5;

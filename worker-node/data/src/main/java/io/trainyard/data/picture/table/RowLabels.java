@@ -22,7 +22,6 @@ import io.trainyard.data.table.TableWarnings;
 import io.trainyard.data.table.column.ColumnDetection;
 import io.trainyard.data.table.column.ColumnsBesidePictures;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.ParquetParts;
 import io.trainyard.data.table.file.Row;
 import io.trainyard.data.table.file.TableLayout;
@@ -85,16 +84,8 @@ public final class RowLabels {
       throws IOException {
     String file = table.text().name();
     int label = test ? labelIn(table) : column.index();
-    DataRows.RaggedRows ragged =
-        (line, cells) ->
-            faults.add(
-                DatasetFault.ofLine(
-                    file,
-                    line,
-                    null,
-                    ImportNote.FAULT_CELLS.sentence(cells, table.layout().width())));
     table
-        .rowsAnd(ragged)
+        .rowsReportingTo(faults)
         .forEach(
             row -> {
               String name = labels.name(row.cell(label));

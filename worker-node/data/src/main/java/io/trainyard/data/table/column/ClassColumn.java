@@ -6,8 +6,8 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.ClassNumbering;
-import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.data.staging.ItemStaging;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -225,14 +225,14 @@ final class ClassColumn {
       return withoutClasses(empty.orElse(end));
     }
     long rows = end.profile().cells();
-    if (rows < DatasetCheck.MIN_ITEMS_WITHOUT_TEST) {
+    if (rows < ItemStaging.MIN_ITEMS_WITHOUT_TEST) {
       return DatasetErrors.invalidOption(
               "label",
               ("The table has only %s, too few to see which column has the classes. Provide at"
                       + " least %d, or a test set and the option label (--label).")
                   .formatted(
-                      rows == 1 ? "one row" : rows + " rows", DatasetCheck.MIN_ITEMS_WITHOUT_TEST))
-          .withReason(ReasonCode.TOO_FEW_ITEMS, DatasetCheck.MIN_ITEMS_WITHOUT_TEST);
+                      rows == 1 ? "one row" : rows + " rows", ItemStaging.MIN_ITEMS_WITHOUT_TEST))
+          .withReason(ReasonCode.TOO_FEW_ITEMS, ItemStaging.MIN_ITEMS_WITHOUT_TEST);
     }
     if (candidates.isEmpty() && end.profile().texts().size() == 1) {
       String only = Words.printable(end.profile().texts().word(0));

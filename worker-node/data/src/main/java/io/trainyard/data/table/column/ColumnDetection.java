@@ -119,22 +119,6 @@ public final class ColumnDetection {
     return evidence == 0 ? layout.hasSemicolons() : evidence < 0;
   }
 
-  /**
-   * Says what a date such as 3/4/2026 of another table was taken for, if neither that table nor the
-   * training data shows the order.
-   */
-  public static List<String> meaningIn(
-      ColumnProfile profile,
-      int column,
-      String name,
-      NumericColumnFormat trained,
-      NumericColumnFormat syntax) {
-    return trained.isDate() && trained != syntax
-        ? ColumnWarnings.meaning(
-            new TableColumn(column, name, ColumnUse.DATE, syntax, null, List.of(), profile, false))
-        : List.of();
-  }
-
   /** Returns whether its dates have two meanings, and are written like 03.04.2026. */
   public static boolean hasDatesWithPoints(ColumnProfile column) {
     return column.dates().isAmbiguous() && column.texts().word(0).matches("\\d\\d?\\.\\d\\d?\\..*");

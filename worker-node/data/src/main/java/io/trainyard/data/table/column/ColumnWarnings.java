@@ -64,9 +64,15 @@ public final class ColumnWarnings {
         .toList();
   }
 
-  /** Says what a number or date was taken for, if its column leaves that open. */
-  static List<String> meaning(TableColumn column) {
-    ColumnWarnings warnings = new ColumnWarnings(column);
+  /**
+   * Says what a date such as 3/4/2026 of another table was taken for, if its column leaves the
+   * order open.
+   */
+  public static List<String> ofDateOrder(
+      ColumnProfile profile, int index, String name, NumericColumnFormat syntax) {
+    ColumnWarnings warnings =
+        new ColumnWarnings(
+            new TableColumn(index, name, ColumnUse.DATE, syntax, null, List.of(), profile, false));
     warnings.addMeaning(/* decimalsClear= */ true);
     return warnings.sentences;
   }

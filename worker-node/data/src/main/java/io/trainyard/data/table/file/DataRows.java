@@ -3,7 +3,7 @@ package io.trainyard.data.table.file;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.table.cell.CellKind;
-import io.trainyard.data.table.format.RowCountLine;
+import io.trainyard.data.table.format.FixedWidthFile;
 import java.io.Closeable;
 import java.io.IOException;
 import org.apache.commons.io.function.IOConsumer;
@@ -153,10 +153,12 @@ public final class DataRows implements Closeable {
   /** Where blanks separate cells, a line such as (60 rows affected) has some, too. */
   private static boolean isRowCount(Row row) {
     StringBuilder line = new StringBuilder();
-    for (int column = 0; column < row.size() && line.length() < RowCountLine.MAX_LENGTH; column++) {
+    for (int column = 0;
+        column < row.size() && line.length() < FixedWidthFile.MAX_ROW_COUNT_LENGTH;
+        column++) {
       line.append(column == 0 ? "" : " ").append(row.cell(column));
     }
-    return RowCountLine.matches(line);
+    return FixedWidthFile.isRowCount(line);
   }
 
   /** A line of dashes, as database clients draw it. */

@@ -53,8 +53,7 @@ public final class LayoutDetection {
     Character own = text.delimiter();
     Character known =
         own != null || delimiter == null ? own : Character.valueOf(delimiter.charAt(0));
-    CsvDialect dialect =
-        CsvDialectDetection.detect(text, known, new DelimiterEvidence(names, header));
+    CsvDialect dialect = CsvDialect.detect(text, known, new DelimiterEvidence(names, header));
     LayoutDetection detection = new LayoutDetection(firstRows(text, dialect));
     return text.declaresColumns() ? detection.declared(dialect) : detection.layout(dialect, header);
   }
@@ -115,7 +114,7 @@ public final class LayoutDetection {
         1,
         0,
         true,
-        ColumnNames.of(names),
+        TableLayout.uniqueNames(names),
         columns(column -> names.get(column).isEmpty()),
         columns(column -> isNumeric(rows.subList(1, rows.size()), column)));
   }
@@ -140,7 +139,9 @@ public final class LayoutDetection {
         start + (header ? 1 + linesBelowHeader(start, numeric) : 0),
         (int) rows.subList(0, top).stream().filter(LayoutDetection::isNote).count(),
         header,
-        header ? ColumnNames.of(names.subList(0, width)) : ColumnNames.numbered(width),
+        header
+            ? TableLayout.uniqueNames(names.subList(0, width))
+            : IntStream.rangeClosed(1, width).mapToObj(String::valueOf).toList(),
         columns(column -> names.get(column).isEmpty()),
         numeric);
   }

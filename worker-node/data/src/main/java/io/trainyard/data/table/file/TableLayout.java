@@ -1,12 +1,17 @@
 package io.trainyard.data.table.file;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.data.table.cell.WordIndex;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Where the table starts in a file and which columns it has.
@@ -27,8 +32,32 @@ public record TableLayout(
     List<String> names,
     BitSet unnamed,
     BitSet numeric) {
+  private static final int MAX_NAME_LENGTH = 200;
+
   public TableLayout {
     names = List.copyOf(names);
+  }
+
+  /**
+   * Cleans the cells of a header. A column without a name is called after its position, and the
+   * second of two equal names gets a number.
+   */
+  static List<String> uniqueNames(List<String> header) {
+    List<String> names = new ArrayList<>();
+    Set<String> taken = new HashSet<>();
+    Map<String, Integer> lastNumbers = new HashMap<>();
+    for (String cell : header) {
+      String clean =
+          StringUtils.left(Words.safe(cell.strip().replaceAll("\\s+", " ")), MAX_NAME_LENGTH);
+      String name = clean.isEmpty() ? "column " + (names.size() + 1) : clean;
+      String key = name.toLowerCase(Locale.ROOT);
+      String unique = name;
+      while (!taken.add(unique.toLowerCase(Locale.ROOT))) {
+        unique = name + " " + lastNumbers.merge(key, 2, (last, first) -> last + 1);
+      }
+      names.add(unique);
+    }
+    return names;
   }
 
   public int width() {

@@ -52,10 +52,10 @@ public final class ExcelWorkbook {
     ExcelFormats formats = ExcelFormats.read(name, zip, from1904);
     for (Sheet sheet : sheets) {
       if (writeSheet(parts.getOrDefault(sheet.relation(), ""), formats, file)) {
-        return SheetNotes.of(name, sheets.size(), sheet.title());
+        return SheetXml.chosenSheetNotes(name, sheets.size(), sheet.title());
       }
     }
-    throw SheetNotes.noTable(name);
+    throw SheetXml.noTable(name);
   }
 
   private void readSheets() throws IOException {

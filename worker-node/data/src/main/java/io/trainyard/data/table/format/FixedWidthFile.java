@@ -20,6 +20,13 @@ public record FixedWidthFile(int[] starts) {
   private static final Pattern RULE = Pattern.compile(" *-+(?: +-+)+ *");
   private static final Pattern DASHES = Pattern.compile("-+");
 
+  public static final int MAX_ROW_COUNT_LENGTH = 60;
+
+  private static final Pattern ROW_COUNT =
+      Pattern.compile(
+          "\\(?\\d[\\d,.]* (rows?|records?|record\\(s\\)|Zeilen?|lignes?|filas?|righ?[ae]|linhas?|rij|rijen)"
+              + "( [\\p{L} ]{1,20})?( \\([\\d.,]+ sec\\))?\\)?\\.?");
+
   /** Returns whether a text that starts like this is such a table; the last line may be cut off. */
   public static boolean startsLike(String head) {
     List<String> lines = head.lines().toList();
@@ -82,8 +89,8 @@ public record FixedWidthFile(int[] starts) {
   private void write(String line, CommaTextWriter out) throws IOException {
     if (!hasBlanksBetweenColumns(line)) {
       // The line is a title or a footer.
-      out.cell(0, RowCountLine.matches(line.strip()) ? "" : line.strip());
-    } else if (!RULE.matcher(line).matches() && !RowCountLine.matches(line.strip())) {
+      out.cell(0, isRowCount(line.strip()) ? "" : line.strip());
+    } else if (!RULE.matcher(line).matches() && !isRowCount(line.strip())) {
       for (int column = 0; column < starts.length; column++) {
         int start = Math.min(column == 0 ? 0 : starts[column], line.length());
         int end = column + 1 < starts.length ? starts[column + 1] : line.length();
@@ -91,5 +98,10 @@ public record FixedWidthFile(int[] starts) {
       }
     }
     out.endRow();
+  }
+
+  /** Recognises the line that database clients write below a result, such as (60 rows affected). */
+  public static boolean isRowCount(CharSequence line) {
+    return line.length() <= MAX_ROW_COUNT_LENGTH && ROW_COUNT.matcher(line).matches();
   }
 }

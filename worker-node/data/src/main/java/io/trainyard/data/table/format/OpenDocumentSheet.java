@@ -47,9 +47,9 @@ public final class OpenDocumentSheet {
       }
     }
     if (chosen == null) {
-      throw SheetNotes.noTable(name);
+      throw SheetXml.noTable(name);
     }
-    return SheetNotes.of(name, sheets, chosen);
+    return SheetXml.chosenSheetNotes(name, sheets, chosen);
   }
 
   private static boolean writeSheet(String name, SheetXml xml, Path file) throws IOException {

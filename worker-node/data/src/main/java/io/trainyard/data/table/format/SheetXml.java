@@ -1,10 +1,13 @@
 package io.trainyard.data.table.format;
 
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -123,5 +126,17 @@ record SheetXml(String name, InputStream in, XMLStreamReader reader) implements 
   @Override
   public void close() throws IOException {
     in.close();
+  }
+
+  /** Says which of several sheets was read. */
+  static List<String> chosenSheetNotes(String name, int sheets, String title) {
+    return sheets == 1
+        ? List.of()
+        : List.of(ImportNote.ONE_SHEET.sentence(sheets, name, Words.printable(title)));
+  }
+
+  static RuntimeException noTable(String name) {
+    return DatasetErrors.invalidFile(name + " has no sheet with a header and rows.")
+        .withReason(ReasonCode.NO_ROWS, name);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.data.table.leak;
 
+import io.trainyard.data.split.Groups;
 import io.trainyard.data.staging.StagedPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,6 +21,12 @@ import java.util.stream.IntStream;
 record RowSample(double[][] inputs, long[] texts, int[] items, double[] labels) {
   private static final int MAX_ROWS = 20_000;
   private static final int MAX_CELLS = 1_000_000;
+
+  private static final int QUARTERS = 4;
+  private static final double MIN_STANDARD_ERRORS = 6;
+
+  /** The mean square contingency of a small effect (Cohen, 1988). */
+  private static final double SMALL_EFFECT = 0.01;
 
   /** Draws among the rows that are still to be split and that are eligible. */
   static RowSample of(StagedPool pool, int inputs, IntPredicate eligible) throws IOException {
@@ -70,5 +77,31 @@ record RowSample(double[][] inputs, long[] texts, int[] items, double[] labels) 
       }
     }
     return Arrays.copyOf(drawn, Math.min(seen, wanted));
+  }
+
+  /**
+   * Tests whether the latest quarter of the rows has other labels than the earlier rows: Pearson's
+   * chi-squared test, of the classes or of the quartiles of a number.
+   */
+  boolean hasLabelDrift(double[] times, boolean number) {
+    int rows = rows();
+    int[] ranks = Groups.ranks(labels);
+    int[] moments = Groups.ranks(Arrays.stream(items).mapToDouble(i -> times[i]).toArray());
+    int[] all = new int[rows];
+    int[] late = new int[rows];
+    for (int row = 0; row < rows; row++) {
+      int label = number ? ranks[row] * QUARTERS / rows : ranks[row];
+      all[label]++;
+      late[label] += moments[row] * QUARTERS / rows == QUARTERS - 1 ? 1 : 0;
+    }
+    double share = (double) Arrays.stream(late).sum() / rows;
+    double chiSquared = 0;
+    for (int label = 0; label < rows; label++) {
+      double variance = all[label] * share * (1 - share);
+      chiSquared += variance > 0 ? Math.pow(late[label] - all[label] * share, 2) / variance : 0;
+    }
+    long freedom = Arrays.stream(all).filter(count -> count > 0).count() - 1;
+    return chiSquared - freedom
+        > Math.max(MIN_STANDARD_ERRORS * Math.sqrt(2.0 * freedom), SMALL_EFFECT * rows);
   }
 }

@@ -12,7 +12,6 @@ import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.split.Groups;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.staging.Arrangement;
-import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.StagedGroups;
@@ -144,10 +143,8 @@ public final class TableArrangement {
       return Arrays.stream(times, pool.firstTest(), pool.size()).allMatch(at -> at >= latest);
     }
     return time.get().isOrdered()
-        || LabelDrift.isIn(
-            RowSample.of(pool, inputs, row -> !Double.isNaN(times[row])),
-            times,
-            pool.numberLabel());
+        || RowSample.of(pool, inputs, row -> !Double.isNaN(times[row]))
+            .hasLabelDrift(times, pool.numberLabel());
   }
 
   /**
@@ -225,7 +222,7 @@ public final class TableArrangement {
               : "The rows have too few groups for training, validation and test data. Choose another column, or none (--group none).");
     }
     if (pool.classes().size() > 1) {
-      DatasetCheck.checkSplit(pool.balance(splits)).ifPresent(warnings::add);
+      pool.balance(splits).checkSplit().ifPresent(warnings::add);
     }
   }
 }

@@ -13,7 +13,8 @@ import io.trainyard.data.table.TableWarnings;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.data.table.cell.Unit;
-import io.trainyard.data.table.column.ColumnDetection;
+import io.trainyard.data.table.column.ColumnProfile;
+import io.trainyard.data.table.column.ColumnWarnings;
 import io.trainyard.data.table.column.ListingColumns;
 import io.trainyard.data.table.column.TableColumn;
 import io.trainyard.data.table.file.DataRows;
@@ -118,13 +119,12 @@ public final class TableRows implements Closeable {
       int column = found[i];
       NumericColumnFormat known = PredictionRowPreparer.syntax(inputs.get(i));
       NumericColumnFormat syntax = syntaxes[i];
-      if (dates == DateOrder.AS_TRAINED && column >= 0 && known != null && syntax != null) {
-        if (known.isDate()) {
-          SwappedDates.check(columns().get(column), table.profiles().get(column).someTexts());
+      if (dates == DateOrder.AS_TRAINED && column >= 0 && known != null && known.isDate()) {
+        ColumnProfile profile = table.profiles().get(column);
+        SwappedDates.check(names.get(i), profile.someTexts());
+        if (syntax != null && syntax != known) {
+          meanings.addAll(ColumnWarnings.ofDateOrder(profile, column, names.get(i), syntax));
         }
-        meanings.addAll(
-            ColumnDetection.meaningIn(
-                table.profiles().get(column), column, columns().get(column), known, syntax));
       }
     }
     return new PredictionRowPreparer(preparation, names, syntaxes, meanings);

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DatasetCheckTest {
+class ItemStagingTest {
   @Test
   void saysHowToMergeClassesWithSimilarNames(@TempDir Path folder) throws IOException {
     StagingLimits limits = new StagingLimits(1 << 20, () -> {});
@@ -18,7 +18,7 @@ class DatasetCheckTest {
         staging.add(Split.TRAINING, name, new byte[1]);
       }
 
-      assertThat(DatasetCheck.check(staging, false))
+      assertThat(staging.check(false))
           .singleElement()
           .asString()
           .startsWith("Classes Cat / cat differ only in letter case or a final period.");
