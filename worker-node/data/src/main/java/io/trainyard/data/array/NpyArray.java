@@ -46,23 +46,19 @@ record NpyArray(String name, NpyHeader header, UntrustedZipFile zip, ZipEntry en
   }
 
   Values open() throws IOException {
-    return new Values(this, zip.open(entry));
+    return new Values(zip.open(entry));
   }
 
   /** The values of an array in their stored order, of which few are in memory. Not thread-safe. */
-  static final class Values implements Closeable {
-    private final NpyArray array;
-    private final NpyType type;
+  final class Values implements Closeable {
+    private final NpyType type = type();
+    private final ByteBuffer buffer =
+        ByteBuffer.allocate(BUFFER_BYTES).order(type.order()).limit(0);
     private final InputStream in;
-    private final ByteBuffer buffer;
-    private int headerBytes;
+    private int headerBytes = header.bytes();
 
-    private Values(NpyArray array, InputStream in) {
-      this.array = array;
-      this.type = array.type();
+    private Values(InputStream in) {
       this.in = in;
-      this.buffer = ByteBuffer.allocate(BUFFER_BYTES).order(type.order()).limit(0);
-      this.headerBytes = array.header().bytes();
     }
 
     double number() throws IOException {
@@ -86,7 +82,7 @@ record NpyArray(String name, NpyHeader header, UntrustedZipFile zip, ZipEntry en
         }
         return buffer.clear().limit(read);
       } catch (ZipException | EOFException e) {
-        throw DatasetErrors.damagedFile(array.zip().file().name(), e);
+        throw DatasetErrors.damagedFile(zip.file().name(), e);
       }
     }
 

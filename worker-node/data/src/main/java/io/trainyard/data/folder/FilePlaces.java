@@ -247,19 +247,18 @@ final class FilePlaces {
     return new SplitAndClass(place.split(), place.className(), groups.of(file, byFolder.split()));
   }
 
-  /** Returns notes that say where the labels come from, if not from the folders. */
+  /**
+   * Says where the labels come from, if not from the folders, and which tables and boxes were not
+   * used.
+   */
   List<String> notes() {
-    if (table != null) {
-      return table.notes();
-    }
-    return names != null
-        ? List.of(kind.classesFromNames().sentence())
-        : deeperFolders().stream().toList();
-  }
-
-  /** Returns notes that name the tables and boxes that were not used. */
-  List<String> doubts() {
-    return doubts;
+    List<String> source =
+        table != null
+            ? table.notes()
+            : names != null
+                ? List.of(kind.classesFromNames().sentence())
+                : deeperFolders().stream().toList();
+    return Stream.concat(source.stream(), doubts.stream()).toList();
   }
 
   Optional<String> deeperFolders() {

@@ -238,7 +238,13 @@ public final class FileStaging {
       }
       Groups.tested(pool, related, groupColumn).ifPresent(warnings::add);
     }
-    int[] all = withCopies(splits, related, sketcher);
+    DuplicateItems equal = DuplicateItems.find(pool, "");
+    int[] all = equal.joinedWith(related, splits.holdOut(), warnings);
+    if (sketcher != null) {
+      all =
+          new NearCopies(pool, sketcher)
+              .joinedWith(all, equal.groups(), splits.holdOut(), warnings);
+    }
     SplitAssignment drawn = splits.atRandom(all);
     if (!Groups.areSingle(related) && labelKind().isOneClass()) {
       pool.balance(drawn).checkSplit().ifPresent(warnings::add);
@@ -250,16 +256,6 @@ public final class FileStaging {
         pool.origins(),
         cells,
         warnings);
-  }
-
-  private int[] withCopies(SplitChoice splits, int[] related, @Nullable Sketcher sketcher)
-      throws IOException {
-    DuplicateItems equal = DuplicateItems.find(splits.pool(), "");
-    int[] known = equal.joinedWith(related, splits.holdOut(), warnings);
-    return sketcher == null
-        ? known
-        : new NearCopies(splits.pool(), sketcher)
-            .joinedWith(known, equal.groups(), splits.holdOut(), warnings);
   }
 
   public ParsedDataset toDataset(

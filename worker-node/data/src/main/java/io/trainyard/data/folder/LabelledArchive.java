@@ -83,7 +83,7 @@ public record LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces pl
     List<String> notes = new ArrayList<>();
     zip.note().ifPresent(notes::add);
     notes.addAll(places.notes());
-    notes.addAll(places.doubts());
+
     addNote(withoutClass, "%s without a class", "%s without a class", notes);
     addNote(others, "file that is no %s", "files that are no %s", notes);
     return notes;

@@ -105,12 +105,12 @@ public record IdxDataset(
       open.add(images);
       IdxLabels labels = IdxLabels.open(labelRole, labelFile, stagingDir, maxBytes);
       open.add(labels);
-      if (images.items() != labels.items()) {
+      if (images.items() != labels.file().items()) {
         throw new InvalidIdxFileException(
             labelRole,
             4,
-            "has " + labels.items() + " labels for " + images.items() + " images",
-            CodedReason.of(ReasonCode.IDX_COUNTS, labels.items(), images.items()));
+            "has " + labels.file().items() + " labels for " + images.items() + " images",
+            CodedReason.of(ReasonCode.IDX_COUNTS, labels.file().items(), images.items()));
       }
       return new ImagesAndLabels(images, labels);
     }

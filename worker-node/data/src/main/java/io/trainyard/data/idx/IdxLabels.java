@@ -14,17 +14,10 @@ import java.util.Objects;
  * Reads the labels of an IDX file by index. All labels are checked to be 0 to 999. Thread-safe;
  * holds only the number of items per label in memory.
  */
-public final class IdxLabels implements Closeable {
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record IdxLabels(IdxFile file, long[] counts) implements Closeable {
 
   private static final int SCAN_ITEMS = 1 << 14;
-
-  private final IdxFile file;
-  private final long[] counts;
-
-  private IdxLabels(IdxFile file) throws IOException {
-    this.file = file;
-    this.counts = count(file);
-  }
 
   /**
    * Opens a file, compressed or not, and checks its header, its length and every label.
@@ -32,31 +25,27 @@ public final class IdxLabels implements Closeable {
    * @param stagingDir where a gzip file is unpacked until the labels are closed
    * @throws InvalidIdxFileException if it is not a complete IDX file of valid labels
    */
-  public static IdxLabels open(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
+  static IdxLabels open(IdxFileRole role, Path file, Path stagingDir, long maxBytes)
       throws IOException {
     IdxFile opened = IdxFile.open(role, file, stagingDir, maxBytes);
-    return CloseOnFailure.get(opened, () -> new IdxLabels(opened));
+    return CloseOnFailure.get(opened, () -> new IdxLabels(opened, count(opened)));
   }
 
-  public IdxFileRole role() {
+  IdxFileRole role() {
     return file.header().role();
   }
 
-  public int items() {
-    return file.items();
-  }
-
-  public long count(int label) {
+  long count(int label) {
     return label < counts.length ? counts[label] : 0;
   }
 
   /** One more than the highest label. */
-  public int classes() {
+  int classes() {
     return counts.length;
   }
 
-  public int label(long index) throws IOException {
-    Objects.checkIndex(index, items());
+  int label(long index) throws IOException {
+    Objects.checkIndex(index, file.items());
     IdxType type = file.header().type();
     ByteBuffer one = ByteBuffer.allocate(type.bytes());
     file.readAt(index * file.header().itemBytes(), one);

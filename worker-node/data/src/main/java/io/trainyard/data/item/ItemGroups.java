@@ -6,17 +6,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which items of a stored dataset are not independent of each other: equal items, the rows of one
- * patient, the rows of one moment. Immutable.
+ * patient, the rows of one moment. Nobody changes the array or the set.
+ *
+ * @param groups empty if each item is a group by itself
+ * @param byTime whether the test items are the latest ones. Only they show how well a model
+ *     predicts the future, because the network of a fold also trains on items that are later than
+ *     the fold's
+ * @param confirmed the positions of the items whose label a person has checked
  */
-public final class ItemGroups {
-  private final int[] groups;
-  private final int training;
-  private final int validation;
-  private final boolean byTime;
-  private final boolean testDrawn;
-  private final @Nullable FoldHistory history;
-  private final BitSet confirmed;
-
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+public record ItemGroups(
+    int[] groups,
+    int training,
+    int validation,
+    boolean byTime,
+    boolean testDrawn,
+    @Nullable FoldHistory history,
+    BitSet confirmed) {
   /**
    * Copies the groups of a dataset with this many training and validation items.
    *
@@ -25,23 +31,6 @@ public final class ItemGroups {
    */
   public ItemGroups(int[] groups, int training, int validation, boolean byTime) {
     this(groups.clone(), training, validation, byTime, false, null, new BitSet());
-  }
-
-  private ItemGroups(
-      int[] groups,
-      int training,
-      int validation,
-      boolean byTime,
-      boolean testDrawn,
-      @Nullable FoldHistory history,
-      BitSet confirmed) {
-    this.confirmed = confirmed;
-    this.history = history;
-    this.testDrawn = testDrawn;
-    this.groups = groups;
-    this.training = training;
-    this.validation = validation;
-    this.byTime = byTime;
   }
 
   /** Returns the groups of a dataset in which each item is a group by itself. */
@@ -69,14 +58,6 @@ public final class ItemGroups {
     return confirmed.get(position(split, index));
   }
 
-  @Nullable FoldHistory history() {
-    return history;
-  }
-
-  public boolean testDrawn() {
-    return testDrawn;
-  }
-
   /** Returns a number that all items of a group have, in whichever split they are. */
   public int groupOf(Split split, long index) {
     return at(position(split, index));
@@ -91,14 +72,6 @@ public final class ItemGroups {
           case TEST -> training + validation;
         };
     return Math.toIntExact(before + index);
-  }
-
-  /**
-   * Returns whether the test items are the latest ones. Only they show how well a model predicts
-   * the future, because the network of a fold also trains on items that are later than the fold's.
-   */
-  public boolean byTime() {
-    return byTime;
   }
 
   /** The groups of the first items, counted through the splits in their order. */

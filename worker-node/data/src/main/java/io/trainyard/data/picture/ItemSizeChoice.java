@@ -35,12 +35,10 @@ final class ItemSizeChoice {
     return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes, archive.pictures()));
   }
 
-  static PictureSize sizeOf(PendingPicture picture) throws IOException, UnreadablePictureException {
-    return PictureMemory.withFile(picture.bytes(), picture::unpack, ItemSizeChoice::of);
-  }
-
-  private static PictureSize of(byte[] file) throws UnreadablePictureException {
-    PictureDecoder.Header header = PictureDecoder.readHeader(file);
+  private static PictureSize sizeOf(PendingPicture picture)
+      throws IOException, UnreadablePictureException {
+    PictureDecoder.Header header =
+        PictureMemory.withFile(picture.bytes(), picture::unpack, PictureDecoder::readHeader);
     return new PictureSize(header.rows(), header.columns());
   }
 

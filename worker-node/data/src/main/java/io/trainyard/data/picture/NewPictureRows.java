@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -106,12 +104,7 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
     if (found.isEmpty()) {
       return Optional.empty();
     }
-    Set<Integer> pixels = Set.copyOf(found.get().positions());
-    List<String> others =
-        IntStream.range(0, names.size())
-            .filter(at -> !pixels.contains(at))
-            .mapToObj(names::get)
-            .toList();
+    List<String> others = found.get().otherColumns(names.size()).stream().map(names::get).toList();
     sink.begin(names, label(names, others, layout.header()));
     addAll(
         rows,

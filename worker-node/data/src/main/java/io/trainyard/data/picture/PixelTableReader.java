@@ -24,7 +24,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.io.function.IOSupplier;
@@ -41,12 +40,7 @@ public final class PixelTableReader {
     this.upload = upload;
     this.table = table;
     this.cells = cells;
-    Set<Integer> pixels = Set.copyOf(cells.positions());
-    List<Integer> rest =
-        IntStream.range(0, table.layout().width())
-            .filter(at -> !pixels.contains(at))
-            .boxed()
-            .toList();
+    List<Integer> rest = cells.otherColumns(table.layout().width());
     this.others =
         new ColumnsBesidePictures(table.layout(), table.profiles(), upload.options(), rest);
   }

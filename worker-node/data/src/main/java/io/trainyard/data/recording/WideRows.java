@@ -8,7 +8,6 @@ import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableHead;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.table.column.TableColumn;
-import io.trainyard.data.table.file.RawRows;
 import io.trainyard.data.table.file.Row;
 import io.trainyard.data.table.file.TotalsRowDetection;
 import java.io.IOException;
@@ -32,6 +31,7 @@ final class WideRows {
   private final RecordingContext context;
   private final Map<String, List<TableColumn>> channels;
   private final CellParser[] parsers;
+  private long recordings;
 
   WideRows(ProfiledTable table, ColumnRoles roles, RecordingContext context) {
     this.table = table;
@@ -64,16 +64,15 @@ final class WideRows {
             .map(TableColumn::name)
             .toList();
     NamingNotes.of(ImportNote.COLUMNS_NO_CHANNELS, others, 10).ifPresent(sink::note);
-    try (RawRows rows = new RawRows(table.text(), table.layout(), table.layout().header())) {
-      Row row = new Row();
-      for (long number = 1; rows.read(row); ) {
-        String first = row.cell(0).toString();
-        if (TotalsRowDetection.isTotal(first) && !startsData(first)) {
-          sink.note(ImportNote.LINE_SKIPPED.sentence());
-        } else {
-          sink.add(track(row, number++));
-        }
-      }
+    table.text().forEachRawRow(table.layout(), row -> add(row, sink));
+  }
+
+  private void add(Row row, TrackSink sink) throws IOException {
+    String first = row.cell(0).toString();
+    if (TotalsRowDetection.isTotal(first) && !startsData(first)) {
+      sink.note(ImportNote.LINE_SKIPPED.sentence());
+    } else {
+      sink.add(track(row, ++recordings));
     }
   }
 

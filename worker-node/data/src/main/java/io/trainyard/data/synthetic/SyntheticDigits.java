@@ -60,7 +60,7 @@ public record SyntheticDigits(long items, long seed) implements IndexedItems {
   @Override
   public void read(long index, ByteBuffer into) {
     SplittableRandom random = new SplittableRandom(SeedMixer.mix(seed, index));
-    StrokeCanvas canvas = new StrokeCanvas(SIDE);
+    StrokeCanvas canvas = new StrokeCanvas();
     Pen pen = Pen.random(random);
     for (double[] stroke : GLYPHS.get(label(index))) {
       pen.draw(stroke, canvas, random);
@@ -70,9 +70,9 @@ public record SyntheticDigits(long items, long seed) implements IndexedItems {
     }
     double brightness = 180 + random.nextInt(76);
     double speckles = 8 + random.nextInt(28);
-    byte[] item = new byte[canvas.pixels()];
-    for (int pixel = 0; pixel < canvas.pixels(); pixel++) {
-      double grey = canvas.at(pixel) * brightness + (random.nextDouble() - 0.35) * speckles;
+    byte[] item = new byte[canvas.ink.length];
+    for (int pixel = 0; pixel < canvas.ink.length; pixel++) {
+      double grey = canvas.ink[pixel] * brightness + (random.nextDouble() - 0.35) * speckles;
       item[pixel] = rounded(grey);
     }
     into.put(item);
@@ -140,5 +140,47 @@ public record SyntheticDigits(long items, long seed) implements IndexedItems {
       points.add(y + ry * StrictMath.sin(angle));
     }
     return points.stream().mapToDouble(Double::doubleValue).toArray();
+  }
+
+  /** A square of grey values with smooth strokes. Not thread-safe. */
+  private static final class StrokeCanvas {
+
+    private final double[] ink = new double[SIDE * SIDE];
+
+    /** Draws a straight stroke that fades to nothing within one pixel around its width. */
+    void stroke(double x1, double y1, double x2, double y2, double width) {
+      double reach = width / 2 + 1;
+      int left = (int) Math.max(0, Math.floor(Math.min(x1, x2) - reach));
+      int right = (int) Math.min(SIDE - 1, Math.ceil(Math.max(x1, x2) + reach));
+      int top = (int) Math.max(0, Math.floor(Math.min(y1, y2) - reach));
+      int bottom = (int) Math.min(SIDE - 1, Math.ceil(Math.max(y1, y2) + reach));
+      double dx = x2 - x1;
+      double dy = y2 - y1;
+      double square = Math.max(1e-9, dx * dx + dy * dy);
+      double edge = reach - 0.5;
+      // Compare squares first: most pixels around a diagonal stroke are out of reach and need no
+      // root.
+      double far = edge * edge;
+      for (int y = top; y <= bottom; y++) {
+        double fromY = y - y1;
+        for (int at = y * SIDE + left, x = left; x <= right; x++, at++) {
+          double fromX = x - x1;
+          double along = clamped((fromX * dx + fromY * dy) / square);
+          double ox = fromX - along * dx;
+          double oy = fromY - along * dy;
+          double distance = ox * ox + oy * oy;
+          if (distance < far && ink[at] < 1) {
+            double covered = edge - Math.sqrt(distance);
+            if (covered > ink[at]) {
+              ink[at] = covered < 1 ? covered : 1;
+            }
+          }
+        }
+      }
+    }
+
+    private static double clamped(double value) {
+      return value < 0 ? 0 : value > 1 ? 1 : value;
+    }
   }
 }

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -80,6 +81,12 @@ public record PixelCells(List<Integer> positions, int rows, int columns, Clue cl
 
   public boolean isOneCell() {
     return positions.size() == 1;
+  }
+
+  /** The positions of the columns without pixels in a table of this width. */
+  public List<Integer> otherColumns(int width) {
+    Set<Integer> pixels = Set.copyOf(positions);
+    return IntStream.range(0, width).filter(at -> !pixels.contains(at)).boxed().toList();
   }
 
   public int size() {

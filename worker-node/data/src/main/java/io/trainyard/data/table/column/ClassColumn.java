@@ -94,7 +94,7 @@ final class ClassColumn {
   private Optional<TableColumn> namedNumber() {
     List<TableColumn> named =
         informative.stream()
-            .filter(c -> header && c.use() == ColumnUse.NUMBER && hasName(c, NUMBER_NAMES))
+            .filter(c -> header && c.use() == ColumnUse.NUMBER && isAmong(c.name(), NUMBER_NAMES))
             .toList();
     return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
   }
@@ -103,13 +103,13 @@ final class ClassColumn {
     for (Set<String> names : List.of(CLEAR_NAMES, USUAL_NAMES)) {
       List<TableColumn> named =
           columns.stream()
-              .filter(column -> header && hasName(column, names))
+              .filter(column -> header && isAmong(column.name(), names))
               .filter(column -> isCandidate(column, ClassNumbering.MAX_CLASSES))
               .toList();
       if (named.size() == 1) {
         TableColumn found = named.get(0);
         boolean inner = informative.indexOf(found) < informative.size() - 1;
-        return inner && hasName(found, PROPERTY_NAMES) ? unlessQuantity(found) : found;
+        return inner && isAmong(found.name(), PROPERTY_NAMES) ? unlessQuantity(found) : found;
       }
     }
     return namedNumber()
@@ -141,10 +141,6 @@ final class ClassColumn {
 
   static boolean mayHaveClasses(TableColumn column) {
     return isCandidate(column, ClassNumbering.MAX_CLASSES) && !isQuantity(column);
-  }
-
-  private static boolean hasName(TableColumn column, Set<String> names) {
-    return isAmong(column.name(), names);
   }
 
   private static boolean isAmong(String written, Set<String> names) {

@@ -43,14 +43,16 @@ public final class ColumnDetection {
     this.layout = layout;
     this.profiles = profiles;
     this.options = options;
-    options.columnUses().forEach((name, use) -> askedUses.put(find("columnUses", name), use));
+    options
+        .columnUses()
+        .forEach((name, use) -> askedUses.put(find(layout, "columnUses", name), use));
     String label = options.label();
     if (label != null) {
       askedUses.values().removeIf(use -> use == ColumnUse.CLASS);
-      askedUses.put(find("label", label), ColumnUse.CLASS);
+      askedUses.put(find(layout, "label", label), ColumnUse.CLASS);
     }
     for (String name : options.textColumns()) {
-      int column = find("textColumns", name);
+      int column = find(layout, "textColumns", name);
       if (askedUses.putIfAbsent(column, ColumnUse.CATEGORY) == null) {
         askedTexts.add(column);
       }
@@ -327,10 +329,6 @@ public final class ColumnDetection {
     boolean named = !layout.unnamed().get(column.index());
     String reason = UninformativeColumns.reason(column, layout.header(), named);
     return reason == null ? column : column.leftOut(reason);
-  }
-
-  private int find(String option, String asked) {
-    return find(layout, option, asked);
   }
 
   /** Finds the column that an option gives by its name or else by its number, counted from 1. */

@@ -137,7 +137,7 @@ record ConvertedFile(
   private static ConvertedFile convertArff(DatasetFile file, Path folder) throws IOException {
     TextEncoding encoding = encodingOf(file);
     try (BufferedReader in = lines(file, encoding)) {
-      ArffFile arff = ArffFile.open(file.name(), in);
+      ArffFile arff = new ArffFile(file.name(), in);
       return convert(
           arff.endsWithClasses() ? Origin.ARFF_OF_CLASSES : Origin.ARFF,
           folder,

@@ -4,6 +4,7 @@ import io.trainyard.data.table.cell.CellKind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Holds back rows that may be totals or notes below a table, until another row or the end of the
@@ -20,10 +21,14 @@ final class RowsBelowData {
               + "|\\S+\\s+\\S+\\s+\\S+\\s.*[.!]");
 
   private final TableLayout layout;
-  private final boolean totalsAreValues;
+
   private final boolean wideRowsAreData;
-  private final TotalsRowDetection totals = new TotalsRowDetection();
+
   private final Deque<Row> rows = new ArrayDeque<>();
+
+  /** Whether words such as total are ordinary values of this table, as in "total eclipse". */
+  private boolean totalsAreValues;
+
   private boolean afterTotals;
   private boolean notesAreData;
   private int released;
@@ -36,8 +41,8 @@ final class RowsBelowData {
 
   /** Examines the first row, above which there is no data. */
   void start(Row row) {
-    if (totals.mayHave(row)) {
-      totals.refute();
+    if (mayHaveTotals(row)) {
+      totalsAreValues = true;
     }
   }
 
@@ -49,7 +54,7 @@ final class RowsBelowData {
    * @return false if the row is data
    */
   boolean hold(Row row, boolean wide, boolean separate) {
-    boolean total = !totalsAreValues && totals.mayHave(row);
+    boolean total = mayHaveTotals(row);
     notesAreData |= rows.size() == MAX_ROWS;
     boolean below =
         rows.size() < MAX_ROWS && (total || (!notesAreData && isNote(row, wide, separate)));
@@ -66,11 +71,24 @@ final class RowsBelowData {
     return true;
   }
 
-  /** Totals stand below all data, so these are values of the table, as a total eclipse is. */
-  private void release() {
-    if (afterTotals) {
-      totals.refute();
+  /** Returns whether the row has a word such as total, followed by nothing but numbers. */
+  private boolean mayHaveTotals(Row row) {
+    if (totalsAreValues) {
+      return false;
     }
+    int first = row.firstFilled();
+    if (!TotalsRowDetection.isTotal(row.cell(first))) {
+      return false;
+    }
+    totalsAreValues =
+        IntStream.range(first + 1, row.size())
+            .anyMatch(column -> CellKind.of(row.cell(column)) == CellKind.WORDS);
+    return !totalsAreValues;
+  }
+
+  /** Totals stand below all data, so rows that are followed by data are no totals. */
+  private void release() {
+    totalsAreValues |= afterTotals;
     afterTotals = false;
     released = rows.size();
   }

@@ -162,6 +162,21 @@ public final class TableText implements Closeable {
     };
   }
 
+  /**
+   * Passes on the rows below the header with any number of cells, except empty ones and comments.
+   */
+  public void forEachRawRow(TableLayout layout, IOConsumer<Row> action) throws IOException {
+    try (CsvParser parser = new CsvParser(name, reader(), layout.dialect())) {
+      long skipped = layout.header() ? layout.rowsBefore() : 0;
+      Row row = new Row();
+      for (long index = 0; parser.read(row); index++) {
+        if (index >= skipped && row.filled(1) > 0 && !row.cell(0).toString().startsWith("#")) {
+          action.accept(row);
+        }
+      }
+    }
+  }
+
   /** The first lines; the last of them may be cut off. */
   public String head() throws IOException {
     if (head == null) {

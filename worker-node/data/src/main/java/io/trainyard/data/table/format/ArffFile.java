@@ -50,19 +50,15 @@ public final class ArffFile {
   private long lineNumber = 1;
   private int last;
 
-  private ArffFile(String name, Reader in) {
+  /** Reads the preamble. */
+  public ArffFile(String name, Reader in) throws IOException {
     this.name = name;
     this.in = in;
+    readColumns();
   }
 
   public static boolean startsLike(String head) {
     return START.matcher(head).lookingAt();
-  }
-
-  public static ArffFile open(String name, Reader in) throws IOException {
-    ArffFile arff = new ArffFile(name, in);
-    arff.readColumns();
-    return arff;
   }
 
   /** Returns whether the last column is declared by a list of its values. */

@@ -1,5 +1,6 @@
 package io.trainyard.data.table.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.BufferedInputStream;
@@ -13,8 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReaderImpl;
 import org.apache.parquet.format.ColumnMetaData;
@@ -90,11 +89,19 @@ final class ParquetFile {
     return true;
   }
 
-  Optional<String> metadata(String key) {
-    return metadata.stream()
-        .filter(pair -> key.equals(pair.getKey()))
-        .findFirst()
-        .map(KeyValue::getValue);
+  /** The description of the columns that Hugging Face stores; a missing node for other files. */
+  JsonNode features() {
+    String json =
+        metadata.stream()
+            .filter(pair -> "huggingface".equals(pair.getKey()))
+            .findFirst()
+            .map(KeyValue::getValue)
+            .orElse("{}");
+    try {
+      return Json.tree(json.getBytes(StandardCharsets.UTF_8)).path("info").path("features");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The first bytes of the values in the first rows of a binary column. */
@@ -128,8 +135,8 @@ final class ParquetFile {
     }
   }
 
-  /** Passes each value that is no list through {@code naming}. */
-  void copy(int index, RowGroup group, TransposedCells cells, UnaryOperator<String> naming)
+  /** If {@code classNames} is an array, its names replace the numbers of a column without lists. */
+  void copy(int index, RowGroup group, TransposedCells cells, JsonNode classNames)
       throws IOException {
     ColumnReader values = open(index, group);
     if (columns.get(index).repeated()) {
@@ -137,12 +144,21 @@ final class ParquetFile {
       return;
     }
     for (long row = 0; row < group.getNum_rows(); row++) {
-      cells.add(
-          isPresent(values)
-              ? naming.apply(ParquetValues.text(name, columns.get(index), values))
-              : "");
+      String cell = text(index, values);
+      cells.add(classNames.isArray() ? className(cell, classNames) : cell);
       values.consume();
     }
+  }
+
+  private String text(int index, ColumnReader values) {
+    return isPresent(values) ? ParquetValues.text(name, columns.get(index), values) : "";
+  }
+
+  /** A test set whose labels are kept secret has the label -1. */
+  private static String className(String cell, JsonNode names) {
+    return cell.matches("\\d{1,9}")
+        ? names.path(Integer.parseInt(cell)).asText(cell)
+        : cell.equals("-1") ? "" : cell;
   }
 
   /** Writes each list as JSON, so that its values may have commas. */
@@ -156,8 +172,7 @@ final class ParquetFile {
       List<String> list = new ArrayList<>();
       int length = 0;
       do {
-        String value =
-            isPresent(values) ? ParquetValues.text(name, columns.get(index), values) : "";
+        String value = text(index, values);
         length += value.length() + 1;
         TableLimits.checkCell(name, length);
         if (!value.isEmpty()) {

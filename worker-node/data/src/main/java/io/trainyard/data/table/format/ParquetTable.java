@@ -1,5 +1,7 @@
 package io.trainyard.data.table.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
@@ -177,8 +179,7 @@ public final class ParquetTable {
   private void write(Part part, ParquetFile file, CommaTextWriter out) throws IOException {
     Map<Key, Integer> own = positions(file);
     // The labels of a table stay numbers, because its models have always predicted those.
-    ParquetClassNames classes =
-        pictures == null ? ParquetClassNames.NONE : ParquetClassNames.of(file);
+    JsonNode features = pictures == null ? MissingNode.getInstance() : file.features();
     for (RowGroup group : file.groups()) {
       try (TransposedCells cells = new TransposedCells(name, folder)) {
         for (Key key : partsWithColumn.keySet()) {
@@ -189,7 +190,7 @@ public final class ParquetTable {
           } else if (pictures != null && hasPictures(key)) {
             file.copyPictures(position, group, cells, pictures);
           } else {
-            file.copy(position, group, cells, classes.of(key.title()));
+            file.copy(position, group, cells, features.path(key.title()).path("names"));
           }
         }
         cells.writeRows(group.getNum_rows(), out);

@@ -77,7 +77,7 @@ record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWar
         .map(
             candidate ->
                 candidate.equals(id) && isDispensable(table, candidate)
-                    ? leftOut(candidate)
+                    ? candidate.leftOut(ImportNote.COLUMN_GROUPS.sentence())
                     : candidate)
         .toList();
   }
@@ -87,10 +87,6 @@ record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWar
         && !table.isAskedInput(column)
         && !column.text()
         && table.columns().stream().anyMatch(other -> other.isInput() && !other.equals(column));
-  }
-
-  private static TableColumn leftOut(TableColumn column) {
-    return column.leftOut(ImportNote.COLUMN_GROUPS.sentence());
   }
 
   private static TableColumn named(TableScan table, String name) {

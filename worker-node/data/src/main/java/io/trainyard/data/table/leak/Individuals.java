@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * names. Rows that agree in them also agree in their label, far more than they agree with the rows
  * that have the nearest other values. So the label can be remembered, but not inferred.
  */
-final class Individuals {
+record Individuals(List<TableColumn> columns, CellSample sample, boolean number) {
   private static final int MAX_COLUMNS = 200;
   private static final int MAX_STARTS = 12;
   private static final int MAX_KEY = 8;
@@ -45,10 +45,6 @@ final class Individuals {
 
   private static final double MIN_STANDARD_ERRORS = 4;
 
-  private final List<TableColumn> columns;
-  private final CellSample sample;
-  private final boolean number;
-
   /** How far the rows of each group agree in a column, beyond what any two rows do. */
   private record Agreement(int column, double kappa, boolean isClear) {
     boolean isConstant() {
@@ -57,12 +53,6 @@ final class Individuals {
   }
 
   private record Found(List<TableColumn> key, double difference, int groups) {}
-
-  private Individuals(List<TableColumn> columns, CellSample sample, boolean number) {
-    this.columns = columns;
-    this.sample = sample;
-    this.number = number;
-  }
 
   /** Returns the columns, or none. It reads the table once, and examines a sample of its rows. */
   static List<TableColumn> keyOf(TableScan table) throws IOException {

@@ -21,7 +21,6 @@ import io.trainyard.data.table.file.DataRows;
 import io.trainyard.data.table.file.LayoutDetection;
 import io.trainyard.data.table.file.Row;
 import io.trainyard.data.table.file.SkippedRows;
-import io.trainyard.data.table.file.TableLayout;
 import io.trainyard.data.table.file.TableText;
 import java.io.Closeable;
 import java.io.IOException;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,24 +64,20 @@ public final class TableRows implements Closeable {
     List<String> names = column == null ? List.of() : List.of(column);
     // Roboflow's header can have only numbers after its first cell, such as the values of coins.
     LayoutDetection.HeaderRule header = (first, detected) -> detected || first.contains("filename");
-    return open(
-        file,
-        folder,
-        text -> LayoutDetection.detect(text, null, header, names),
-        SkippedRows.TOTALS);
+    return new TableRows(
+        ProfiledTable.openForPrediction(
+            file,
+            folder,
+            text -> LayoutDetection.detect(text, null, header, names),
+            SkippedRows.TOTALS));
   }
 
   /** Opens a file with rows for a model, and reads it like the model's training table. */
   public static TableRows open(DatasetFile file, Path folder, TablePreparation preparation)
       throws IOException {
     TrainedColumnMatcher trained = new TrainedColumnMatcher(preparation);
-    return open(file, folder, trained::detect, trained.skippedRows());
-  }
-
-  private static TableRows open(
-      DatasetFile file, Path folder, IOFunction<TableText, TableLayout> source, SkippedRows skipped)
-      throws IOException {
-    return new TableRows(ProfiledTable.openForPrediction(file, folder, source, skipped));
+    return new TableRows(
+        ProfiledTable.openForPrediction(file, folder, trained::detect, trained.skippedRows()));
   }
 
   /** The names of the columns; without a header their numbers, counted from 1. */
