@@ -17,9 +17,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what the folders of an archive stand for. The folders below a wrapping one are the
- * classes, or splits with the classes below them; what lies deeper belongs to the class above. A
- * folder that is called train or test is a class if its neighbours are. Not thread-safe.
+ * Finds out what the folders of an archive stand for. A single enclosing folder is skipped. The
+ * next level has either the classes, or the splits with the classes inside them; deeper folders
+ * belong to their class. A folder called train or test is a class if its siblings are classes. Not
+ * thread-safe.
  */
 public final class FolderLayout {
   private static final int MAX_FOLDERS = 100_000;
@@ -71,7 +72,7 @@ public final class FolderLayout {
         .forEach(split -> markClasses(unwrap(split).folders()));
   }
 
-  /** Descends while the only folder has folders itself. */
+  /** Skips enclosing folders: descends while there is a single subfolder that has subfolders. */
   private Folder unwrap(Folder outer) {
     Folder folder = outer;
     while (folder.folders().size() == 1) {

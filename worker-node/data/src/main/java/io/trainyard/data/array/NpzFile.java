@@ -39,7 +39,7 @@ public final class NpzFile implements Closeable {
     this.room = FREE_BYTES + MAX_BYTES_PER_BYTE * fileBytes;
   }
 
-  /** Returns whether it is called like one, or is a zip archive with arrays and nothing else. */
+  /** Returns whether the name ends in .npz, or the file is a zip archive of only arrays. */
   public static boolean matches(DatasetFile file) throws IOException {
     if (file.name().toLowerCase(Locale.ROOT).endsWith(".npz")) {
       return true;
@@ -52,7 +52,7 @@ public final class NpzFile implements Closeable {
     }
   }
 
-  /** Reads only the headers of the arrays. Throws INVALID_DATASET if one of them lies. */
+  /** Reads only the headers of the arrays. Throws INVALID_DATASET if one of them is invalid. */
   static NpzFile open(DatasetFile file) throws IOException {
     long bytes = Files.size(file.path());
     NpzFile npz = new NpzFile(UntrustedZipFile.open(file), bytes);

@@ -100,7 +100,7 @@ final class FilePlaces {
             && (choice.kind() == LabelKind.TAGS || !(layout.hasClasses() || names != null));
     Optional<ArchivePath> regions = tables.regions();
     UnreadTables unread = tables.unread();
-    // The formats of boxes have .txt files that are no tables.
+    // Bounding-box formats such as YOLO use .txt files that are not tables.
     if ((none && (regions.isEmpty() || !unread.areAllTxt()))
         || (table != null && unread.mayListFiles() && labelsFew(table))) {
       unread.refuseAny();
@@ -125,7 +125,7 @@ final class FilePlaces {
     }
   }
 
-  /** The files of a test need no labels. */
+  /** Returns whether most files outside the test split lack a label. */
   private boolean labelsFew(LabelTable labels) {
     Predicate<ArchivePath> needsLabel =
         path -> kind.counts(path) && layout.find(path).split() != Split.TEST;
@@ -134,7 +134,9 @@ final class FilePlaces {
     return Shares.isMost(zip.count(needsLabel.and(lacksLabel)), zip.count(needsLabel));
   }
 
-  /** A folder whose own table has several classes may be a day or a place, and no class. */
+  /**
+   * Notes a class folder whose own table has several classes: it may stand for a day or a place.
+   */
   private Optional<String> offer(FileListing listing) {
     return layout
         .find(listing.path())

@@ -76,7 +76,9 @@ final class WideRows {
     }
   }
 
-  /** A word such as total can also be a class. The profile has not seen the lines of totals. */
+  /**
+   * Returns whether a word such as total is a class. The known classes come only from data rows.
+   */
   private boolean startsData(String first) {
     TableColumn label = roles.label();
     return label != null && label.index() == 0 && label.words().names().contains(first);

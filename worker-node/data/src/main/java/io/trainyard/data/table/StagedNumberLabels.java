@@ -51,7 +51,7 @@ public final class StagedNumberLabels {
    * Returns null unless the label is a number. Throws INVALID_DATASET if all rows of the training
    * split have the same value.
    *
-   * @param warnings gets one if a value is wild
+   * @param warnings receives a warning if a value is an extreme outlier
    */
   public static @Nullable NumberLabel fit(
       String column, StagedPool pool, SplitAssignment splits, List<String> warnings)
@@ -90,7 +90,7 @@ public final class StagedNumberLabels {
    * Fits the scale again if a later version of a dataset has training labels beyond it.
    *
    * @param values those of all splits, the training split first
-   * @param warnings gets one if a value is wild
+   * @param warnings receives a warning if a value is an extreme outlier
    */
   public static NumberLabel refit(
       String column, NumberLabel old, double[] values, int training, List<String> warnings) {

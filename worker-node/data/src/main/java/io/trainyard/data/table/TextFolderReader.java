@@ -56,7 +56,7 @@ public record TextFolderReader(boolean besideSounds) implements DataReader {
     }
   }
 
-  /** A file without an ending beside the folders, such as README, says nothing. */
+  /** A file such as README has no extension, but is not counted as a picture. */
   private static boolean isPicture(ArchivePath path) {
     return path.isPicture() && (path.hasEnding() || !path.file().matches("[A-Z]+"));
   }

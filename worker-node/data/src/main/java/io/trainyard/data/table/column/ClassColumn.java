@@ -266,7 +266,7 @@ final class ClassColumn {
         : unclear;
   }
 
-  /** The likeliest come first if the question cannot name all. */
+  /** Returns the possible labels; the likeliest come first if the error message cannot list all. */
   private List<TableColumn> offered(TableColumn last) {
     List<TableColumn> all =
         informative.stream()

@@ -86,7 +86,7 @@ final class RowsBelowData {
     return !totalsAreValues;
   }
 
-  /** Totals stand below all data, so rows that are followed by data are no totals. */
+  /** Totals stand below all data, so held rows that are followed by data are data, too. */
   private void release() {
     totalsAreValues |= afterTotals;
     afterTotals = false;

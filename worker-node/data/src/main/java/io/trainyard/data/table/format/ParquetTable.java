@@ -140,7 +140,7 @@ public final class ParquetTable {
     }
   }
 
-  /** The refusal of a table whose log says which of its files count. */
+  /** The error for formats such as Delta Lake, whose log decides which files are current. */
   public static TrainyardException versioned(String name, String format) {
     return DatasetErrors.invalidFile(ReasonCode.VERSIONED_TABLE, name, format);
   }

@@ -57,7 +57,10 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
         copies ? equal.warnings(note, rows -> Math.max(FEW, rows / HARMLESS)) : List.of());
   }
 
-  /** A new row equals a training row about as often as a training row equals another one. */
+  /**
+   * Returns whether test rows equal training rows far more often than training rows equal each
+   * other.
+   */
   private static boolean hasCopiedTest(StagedPool pool, int[] groups) {
     int learned = pool.firstTest();
     int tested = pool.size() - learned;
@@ -68,7 +71,10 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
     return known - usual * tested > MIN_STANDARD_ERRORS * Math.sqrt(variance);
   }
 
-  /** Where most rows repeat by chance, new rows will, too; so the test must have such rows. */
+  /**
+   * Returns whether equal rows are rare. Where they are common, new rows also repeat known ones, so
+   * the test set must, too.
+   */
   private static boolean areExceptions(int[] groups) {
     return Shares.isHalfOrMore(Groups.count(groups), groups.length)
         && LARGE * Arrays.stream(Groups.sizes(groups)).max().orElse(0) <= groups.length;

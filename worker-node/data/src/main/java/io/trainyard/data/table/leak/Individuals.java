@@ -201,7 +201,10 @@ record Individuals(List<TableColumn> columns, CellSample sample, boolean number)
         .sum();
   }
 
-  /** The rows of each group after its first. The row before a twin is a random one. */
+  /**
+   * The rows of each group after its first. The sample is shuffled, so the preceding row serves as
+   * a random partner.
+   */
   private static IntStream twins(int[] groups) {
     return IntStream.range(0, groups.length).filter(row -> groups[row] != row);
   }

@@ -132,7 +132,10 @@ public final class TableArrangement {
     return byTime ? "split" : "group";
   }
 
-  /** A given test set decides by itself: it is meant for later rows if it has only such rows. */
+  /**
+   * Returns whether the rows are ordered in time. With a given test set, all its rows must be later
+   * than the training rows.
+   */
   private boolean followsTime(StagedPool pool, double[] times, int inputs) throws IOException {
     if (time.isEmpty() || !time.get().isOfEvents()) {
       return false;
@@ -148,8 +151,9 @@ public final class TableArrangement {
   }
 
   /**
-   * Nobody has asked for this split by time, so it must not cost a class or the folds. And groups
-   * that span all periods leave no later rows to test.
+   * An automatic split by time must keep every class in the training data, and leave enough
+   * distinct times for folds. Its test rows must also be later ones, which fails if groups span all
+   * periods.
    */
   private static boolean suits(
       StagedPool pool, int[] moments, double[] times, SplitAssignment splits) {

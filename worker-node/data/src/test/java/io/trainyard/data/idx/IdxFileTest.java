@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class IdxImagesTest {
+class IdxFileTest {
   @TempDir Path folder;
 
   @ParameterizedTest
