@@ -1,8 +1,8 @@
 package io.trainyard.guard;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,14 +115,14 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage(NETWORK);
 
-  /** The lists of kinds name the extensions, which use the core. */
+  /** The extensions use the core, and of the core only the list of kinds names them. */
   @ArchTest
   static final ArchRule thePackagesOfTheEngineFormNoCircle =
       SlicesRuleDefinition.slices()
           .matching("io.trainyard.engine.(*)..")
           .should()
           .beFreeOfCycles()
-          .ignoreDependency(alwaysTrue(), resideInAnyPackage(EXTENSIONS));
+          .ignoreDependency(simpleName("ModelKinds"), resideInAnyPackage(EXTENSIONS));
 
   @ArchTest
   static final ArchRule thePackagesOfTheCommandLineFormNoCircle =
@@ -178,7 +178,6 @@ class ArchitectureTest {
                             .anyMatch(resideInAnyPackage(EXTENSIONS)))
                 .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
         .containsOnly(
-            "Assessor",
             "AttemptTrees",
             "BoxAdditions",
             "DataKinds",
@@ -186,7 +185,6 @@ class ArchitectureTest {
             "DetectorRecipes",
             "ImprovementFinder",
             "ModelKinds",
-            "ModelLabels",
             "RunDatasets",
             "TreeJobs");
   }

@@ -4,7 +4,6 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Caveat;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.diagnosis.Diagnosis;
-import io.trainyard.engine.extension.detection.score.DetectorAssessor;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
@@ -41,8 +40,8 @@ public final class Assessor {
    */
   public static Optional<Result> assess(
       FinishedTraining training, Diagnosis diagnosis, DataChanges changes) throws IOException {
-    if (training.job().layout().target().perItem().isEmpty()) {
-      return new DetectorAssessor(training, diagnosis, changes).assess();
+    if (training.job().layout().target() instanceof AssessingTarget target) {
+      return target.assess(training, diagnosis, changes);
     }
     ItemPredictor predictor = new ItemPredictor(training);
     Scorer scorer = training.scorer().crossFitted(training.heldOut());

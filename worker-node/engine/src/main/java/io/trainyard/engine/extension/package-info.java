@@ -1,7 +1,6 @@
 /**
  * The training of forecasts, sounds, detectors and trees. It uses the rest of this module, which
- * knows it only through the lists of kinds, {@code ModelKinds} and {@code ModelLabels}, and through
- * the {@code Assessor}.
+ * knows it only through the list of kinds, {@code ModelKinds}.
  */
 @NullMarked
 package io.trainyard.engine.extension;

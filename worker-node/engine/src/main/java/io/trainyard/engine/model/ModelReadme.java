@@ -38,7 +38,7 @@ public final class ModelReadme {
             && mirror.isEmpty()
             && model.temperature() == null
             && !model.hyperparameters().trees();
-    return ModelLabels.export(model, threshold)
+    return ModelKinds.labelExport(model, threshold)
         .templates()
         .over(Templates.beside(ModelReadme.class))
         .with("model", model.model())

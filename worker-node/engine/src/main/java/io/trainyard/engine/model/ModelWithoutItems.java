@@ -70,7 +70,7 @@ public final class ModelWithoutItems {
   /** A classifier's assessment has only positions and class names, so it needs no cleaning. */
   private static Optional<Assessment> regressionAssessment(Path file, ModelProvenance provenance)
       throws IOException {
-    return ModelLabels.export(provenance, null).assessmentRevealsItems()
+    return ModelKinds.labelExport(provenance, null).assessmentRevealsItems()
         ? ModelFile.readAssessment(file, Assessment.class)
         : Optional.empty();
   }

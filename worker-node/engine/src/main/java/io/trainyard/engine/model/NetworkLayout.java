@@ -94,7 +94,7 @@ public record NetworkLayout(
     NetworkArchitecture architecture = kind.architecture(model, hyperparameters);
     refuse(model, item, architecture.obstacle(item));
     Target target =
-        ModelLabels.target(
+        ModelKinds.target(
             LabelType.of(preparation, Collections.nCopies(classes, "")),
             item,
             labelSmoothing(

@@ -7,7 +7,7 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
-import io.trainyard.engine.model.ModelLabels;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkLayout;
@@ -42,7 +42,7 @@ final class OnnxConverter {
             .map(averaging -> meanWithMirrorImages(graph, model, averaging, ordered))
             .orElseGet(() -> meanOutputs(graph, model, ordered));
     String outputs = calibrated(graph, mean, provenance);
-    ModelLabels.export(provenance, model.threshold()).addOutputs(graph, outputs);
+    ModelKinds.labelExport(provenance, model.threshold()).addOutputs(graph, outputs);
     NoveltyDetector noveltyDetector = model.familiarity();
     if (noveltyDetector != null) {
       String rows = graph.apply("Flatten", items);

@@ -6,11 +6,17 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.assessment.AssessingTarget;
+import io.trainyard.engine.assessment.Assessor;
+import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.extension.detection.score.BoxThreshold;
+import io.trainyard.engine.extension.detection.score.DetectorAssessor;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.Evaluator;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Target;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -20,7 +26,7 @@ import org.nd4j.linalg.lossfunctions.ILossFunction;
  * Object detection: the places of a {@link BoxGrid} learn the boxes of a picture with the {@link
  * DetectionLoss}.
  */
-public record DetectionTarget(BoxGrid grid) implements Target {
+public record DetectionTarget(BoxGrid grid) implements AssessingTarget {
   /** An untrained head has about this loss, most of it from its boxes. */
   private static final double UNTRAINED_LOSS = 2;
 
@@ -101,6 +107,12 @@ public record DetectionTarget(BoxGrid grid) implements Target {
   @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
     return new Calibration(null, null, null, null, BoxThreshold.fit(heldOut, grid.classes()));
+  }
+
+  @Override
+  public Optional<Assessor.Result> assess(
+      FinishedTraining training, Diagnosis diagnosis, DataChanges changes) throws IOException {
+    return new DetectorAssessor(training, diagnosis, changes).assess();
   }
 
   @Override
