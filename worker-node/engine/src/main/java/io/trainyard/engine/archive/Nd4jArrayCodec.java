@@ -99,7 +99,9 @@ public final class Nd4jArrayCodec {
       checkFinite(entry, floats, length);
       receiver.accept(first, floats, length);
     }
-    end(entry, in);
+    if (in.read() >= 0) {
+      throw new InvalidArchiveException("has extra bytes after the values of " + entry);
+    }
   }
 
   /** Reads and checks everything before the first value. */
@@ -120,12 +122,6 @@ public final class Nd4jArrayCodec {
     }
     expect(entry, "number or type of values", in, expected, "FLOAT");
     return in;
-  }
-
-  private static void end(String entry, InputStream in) throws IOException {
-    if (in.read() >= 0) {
-      throw new InvalidArchiveException("has extra bytes after the values of " + entry);
-    }
   }
 
   private static void expect(

@@ -8,6 +8,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.io.output.CountingOutputStream;
 
 /**
  * Writes a zip with uncompressed entries: floats do not compress well, and trying takes half a
@@ -31,13 +32,13 @@ public final class StoredZipWriter {
 
   /** Adds an entry. The content is written twice, because size and checksum come before it. */
   public void add(String name, Content content) throws IOException {
-    CountingOutput count = new CountingOutput();
+    CountingOutputStream count = new CountingOutputStream(OutputStream.nullOutputStream());
     CheckedOutputStream checked = new CheckedOutputStream(count, new CRC32());
     content.writeTo(checked);
     ZipEntry entry = new ZipEntry(name);
     entry.setMethod(ZipEntry.STORED);
-    entry.setSize(count.bytes());
-    entry.setCompressedSize(count.bytes());
+    entry.setSize(count.getByteCount());
+    entry.setCompressedSize(count.getByteCount());
     entry.setCrc(checked.getChecksum().getValue());
     entry.setLastModifiedTime(FileTime.fromMillis(0));
     zip.putNextEntry(entry);
@@ -60,23 +61,5 @@ public final class StoredZipWriter {
   /** Writes the zip's directory. Call this last. */
   public void finish() throws IOException {
     zip.finish();
-  }
-
-  private static final class CountingOutput extends OutputStream {
-    private long bytes;
-
-    long bytes() {
-      return bytes;
-    }
-
-    @Override
-    public void write(int value) {
-      bytes++;
-    }
-
-    @Override
-    public void write(byte[] from, int offset, int length) {
-      bytes += length;
-    }
   }
 }

@@ -9,7 +9,6 @@ import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingSnapshot;
 import io.trainyard.system.file.Digests;
@@ -25,7 +24,6 @@ import java.util.HexFormat;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
-import org.jspecify.annotations.Nullable;
 
 /** Reads one untrusted checkpoint file from start to end. */
 final class CheckpointReader {
@@ -53,9 +51,16 @@ final class CheckpointReader {
         header.folds() == null
             ? null
             : new TrainingSnapshot.Folds(
-                header.folds(), array(CheckpointFile.PREDICTIONS, predictionFloats(header)));
+                header.folds(),
+                array(CheckpointFile.PREDICTIONS, length(header.predictionFloats())));
     checkHash();
-    return checkpoint(header, coefficients, optimizerState, best, folds);
+    try {
+      TrainingSnapshot state =
+          TrainingSnapshot.of(coefficients, optimizerState, header.progress()).with(best, folds);
+      return new TrainingCheckpoint(header.runId(), header.attempt(), header.provenance(), state);
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw new InvalidCheckpointException("contradicts itself: " + e.getMessage(), e);
+    }
   }
 
   ModelProvenance validate() throws IOException {
@@ -67,7 +72,7 @@ final class CheckpointReader {
       check(CheckpointFile.BEST, parameters);
     }
     if (header.folds() != null) {
-      check(CheckpointFile.PREDICTIONS, predictionFloats(header));
+      check(CheckpointFile.PREDICTIONS, length(header.predictionFloats()));
     }
     checkHash();
     return header.provenance();
@@ -149,10 +154,6 @@ final class CheckpointReader {
         (long) header.provenance().networkCount() * header.provenance().optimizerStateSize());
   }
 
-  private static int predictionFloats(CheckpointHeader header) {
-    return length(header.predictionFloats());
-  }
-
   private static int length(long floats) {
     if (floats > Integer.MAX_VALUE) {
       throw new InvalidCheckpointException("describes an array of " + floats + " numbers");
@@ -212,28 +213,5 @@ final class CheckpointReader {
 
   private InputStream hashed() {
     return new DigestInputStream(zip, digest);
-  }
-
-  private static TrainingCheckpoint checkpoint(
-      CheckpointHeader header,
-      FloatArray parameters,
-      FloatArray optimizerState,
-      @Nullable FloatArray best,
-      TrainingSnapshot.@Nullable Folds folds) {
-    try {
-      NetworkState network =
-          new NetworkState(
-              parameters,
-              optimizerState,
-              Math.toIntExact(header.progress().iteration()),
-              header.progress().epochsDone());
-      return new TrainingCheckpoint(
-          header.runId(),
-          header.attempt(),
-          header.provenance(),
-          new TrainingSnapshot(network, header.progress(), best, folds));
-    } catch (IllegalArgumentException | ArithmeticException e) {
-      throw new InvalidCheckpointException("contradicts itself: " + e.getMessage(), e);
-    }
   }
 }

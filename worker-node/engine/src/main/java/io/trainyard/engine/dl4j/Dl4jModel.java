@@ -7,6 +7,7 @@ import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
 import org.deeplearning4j.nn.graph.ComputationGraph;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
+import org.deeplearning4j.optimize.solvers.BaseOptimizer;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
@@ -14,16 +15,22 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 public sealed interface Dl4jModel {
   Model model();
 
-  int iteration();
+  default int iteration() {
+    return BaseOptimizer.getIterationCount(model());
+  }
 
   void setIteration(int iteration);
 
-  int epoch();
+  default int epoch() {
+    return BaseOptimizer.getEpochCount(model());
+  }
 
   void setEpoch(int epoch);
 
   /** Returns the flat gradient, or null until the optimizer or a backward pass has allocated it. */
-  @Nullable INDArray gradients();
+  default @Nullable INDArray gradients() {
+    return model().getGradientsViewArray();
+  }
 
   /** Returns the optimizer, or null if it was never allocated. */
   @Nullable BaseMultiLayerUpdater<?> updater(boolean allocate);
@@ -46,28 +53,13 @@ public sealed interface Dl4jModel {
 
   record Sequential(MultiLayerNetwork model) implements Dl4jModel {
     @Override
-    public int iteration() {
-      return model.getIterationCount();
-    }
-
-    @Override
     public void setIteration(int iteration) {
       model.getLayerWiseConfigurations().setIterationCount(iteration);
     }
 
     @Override
-    public int epoch() {
-      return model.getEpochCount();
-    }
-
-    @Override
     public void setEpoch(int epoch) {
       model.getLayerWiseConfigurations().setEpochCount(epoch);
-    }
-
-    @Override
-    public @Nullable INDArray gradients() {
-      return model.getFlattenedGradients();
     }
 
     @Override
@@ -101,28 +93,13 @@ public sealed interface Dl4jModel {
 
   record Graph(ComputationGraph model) implements Dl4jModel {
     @Override
-    public int iteration() {
-      return model.getIterationCount();
-    }
-
-    @Override
     public void setIteration(int iteration) {
       model.getConfiguration().setIterationCount(iteration);
     }
 
     @Override
-    public int epoch() {
-      return model.getEpochCount();
-    }
-
-    @Override
     public void setEpoch(int epoch) {
       model.getConfiguration().setEpochCount(epoch);
-    }
-
-    @Override
-    public @Nullable INDArray gradients() {
-      return model.getFlattenedGradients();
     }
 
     @Override

@@ -111,25 +111,23 @@ public final class ModelFile {
    * @throws InvalidModelException if it is not a valid model file
    */
   public static TrainedModel readForPrediction(Path file) throws IOException {
-    return ModelFileReader.read(file, ModelFileReader::forPrediction);
+    return ModelFileReader.read(file, zip -> new ModelFileReader(zip).forPrediction());
   }
 
   /** Reads and validates the state of one network, counted from 0, without building the network. */
   public static NetworkState readState(Path file, int network) throws IOException {
-    return ModelFileReader.read(file, zip -> ModelFileReader.state(zip, network));
+    return ModelFileReader.read(file, zip -> new ModelFileReader(zip).state(network));
   }
 
   /** Reads the provenance, and nothing else of the file. */
   public static ModelProvenance readProvenance(Path file) throws IOException {
-    return ModelFileReader.read(file, ModelFileReader::provenance);
+    return ModelFileReader.read(file, zip -> new ModelFileReader(zip).provenance());
   }
 
   /** Reads the LoRA adapters, or returns null if the model is not fine-tuned. */
   public static @Nullable LoraAdapters readAdapters(Path file) throws IOException {
     return ModelFileReader.read(
-            file,
-            zip ->
-                Optional.ofNullable(ModelFileReader.adapters(zip, ModelFileReader.provenance(zip))))
+            file, zip -> Optional.ofNullable(new ModelFileReader(zip).adapters()))
         .orElse(null);
   }
 
@@ -144,7 +142,7 @@ public final class ModelFile {
    * @return the provenance that the file states
    */
   public static ModelProvenance check(Path file) throws IOException {
-    return ModelFileReader.read(file, ModelFileReader::check);
+    return ModelFileReader.read(file, zip -> new ModelFileReader(zip).check());
   }
 
   /**
@@ -152,11 +150,11 @@ public final class ModelFile {
    * The parameters are mapped from a deleted temporary file, so they take no space in the heap.
    */
   public static ModelParameters readParameters(Path file) throws IOException {
-    return ModelFileReader.read(file, ModelFileReader::parameters);
+    return ModelFileReader.read(file, zip -> new ModelFileReader(zip).parameters());
   }
 
   /** Reads like {@link #readForPrediction}, but returns a small MLP as a {@link HeapModel}. */
   public static PredictingModel readToServe(Path file) throws IOException {
-    return ModelFileReader.read(file, ModelFileReader::toServe);
+    return ModelFileReader.read(file, zip -> new ModelFileReader(zip).toServe());
   }
 }

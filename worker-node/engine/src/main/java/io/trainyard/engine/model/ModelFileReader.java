@@ -29,65 +29,74 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the entries of untrusted model files. */
+/** Reads the entries of one untrusted model file. */
 final class ModelFileReader {
   /** The provenance describes each column of a table, which can have many thousands. */
   private static final int MAX_JSON_BYTES = 16 << 20;
 
   private static final int MAX_DIRECTORY_BYTES = 1 << 16;
 
-  private ModelFileReader() {}
+  private final ZipFile zip;
+  private final ModelProvenance provenance;
 
-  static PredictingModel toServe(ZipFile zip) throws IOException {
-    ModelProvenance provenance = provenance(zip);
-    int parameters = Math.toIntExact(layout(provenance).parameterCount());
+  /** Reads the provenance, which says what the other entries must contain. */
+  ModelFileReader(ZipFile zip) throws IOException {
+    this.zip = zip;
+    try {
+      this.provenance = Json.readStrict(text(zip, ModelFile.PROVENANCE), ModelProvenance.class);
+    } catch (JacksonException e) {
+      throw new InvalidModelException("has a provenance that cannot be read", e);
+    }
+    if (provenance.iterations() < 0 || provenance.epochs() < 0) {
+      throw new InvalidModelException("has a negative number of epochs or iterations");
+    }
+    ModelFileEntries.checkNetworks(zip, provenance);
+  }
+
+  ModelProvenance provenance() {
+    return provenance;
+  }
+
+  PredictingModel toServe() throws IOException {
+    int parameters = Math.toIntExact(layout().parameterCount());
     if (!HeapModel.supports(provenance)) {
-      return forPrediction(zip);
+      return forPrediction();
     }
     List<float[]> networks = new ArrayList<>();
     for (String entry : ModelFileEntries.coefficients(provenance)) {
-      networks.add(array(zip, entry, parameters).toArray());
+      networks.add(array(entry, parameters).toArray());
     }
     return new HeapModel(
-        provenance,
-        networks,
-        TreeEntries.read(zip, provenance),
-        familiarity(zip, provenance),
-        adapters(zip, provenance));
+        provenance, networks, TreeEntries.read(zip, provenance), familiarity(), adapters());
   }
 
-  static @Nullable LoraAdapters adapters(ZipFile zip, ModelProvenance provenance)
-      throws IOException {
+  @Nullable LoraAdapters adapters() throws IOException {
     Optional<Encoder> encoder = provenance.tunedEncoder();
     return encoder.isEmpty()
         ? null
         : new LoraAdapters(
-            encoder.get(), array(zip, ModelFile.ADAPTERS, provenance.adapterParameterCount()));
+            encoder.get(), array(ModelFile.ADAPTERS, provenance.adapterParameterCount()));
   }
 
-  static ModelParameters parameters(ZipFile zip) throws IOException {
-    ModelProvenance provenance = provenance(zip);
-    int parameters = Math.toIntExact(layout(provenance).parameterCount());
+  ModelParameters parameters() throws IOException {
+    int parameters = Math.toIntExact(layout().parameterCount());
     List<ByteBuffer> networks = new ArrayList<>();
     for (String entry : ModelFileEntries.coefficients(provenance)) {
-      networks.add(mapped(zip, entry, parameters));
+      networks.add(mapped(entry, parameters));
     }
     List<BlendedTrees> trees = TreeEntries.read(zip, provenance);
     Estimate estimate =
         json(zip, ModelFile.ASSESSMENT, Assessment.class).map(Assessment::estimate).orElse(null);
-    return new ModelParameters(
-        provenance, networks, trees, familiarity(zip, provenance), null, estimate);
+    return new ModelParameters(provenance, networks, trees, familiarity(), null, estimate);
   }
 
   static <T> Optional<T> json(ZipFile zip, String entry, Class<T> type) throws IOException {
@@ -101,11 +110,10 @@ final class ModelFileReader {
     }
   }
 
-  private static @Nullable NoveltyDetector familiarity(ZipFile zip, ModelProvenance provenance)
-      throws IOException {
+  private @Nullable NoveltyDetector familiarity() throws IOException {
     Optional<NoveltyDetector> detector = json(zip, ModelFile.FAMILIARITY, NoveltyDetector.class);
     if (detector.isPresent()
-        && !detector.get().fits(layout(provenance).itemShape(), provenance.kind().columns())) {
+        && !detector.get().fits(layout().itemShape(), provenance.kind().columns())) {
       throw new InvalidModelException(
           "has a " + ModelFile.FAMILIARITY + " of other items than its own");
     }
@@ -113,7 +121,7 @@ final class ModelFileReader {
   }
 
   /** Maps an entry's parameters from a temporary file. They are the last bytes of the entry. */
-  private static ByteBuffer mapped(ZipFile zip, String entry, int parameters) throws IOException {
+  private ByteBuffer mapped(String entry, int parameters) throws IOException {
     Path copy = Files.createTempFile("trainyard-parameters", ".bin");
     // DELETE_ON_CLOSE is the only way to delete a mapped file on Windows.
     try (FileChannel channel =
@@ -122,7 +130,7 @@ final class ModelFileReader {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
-        InputStream in = open(zip, entry, parameters)) {
+        InputStream in = open(entry, parameters)) {
       in.transferTo(Channels.newOutputStream(channel));
       long bytes = (long) parameters * Float.BYTES;
       return littleEndian(
@@ -160,82 +168,57 @@ final class ModelFileReader {
     }
   }
 
-  static ModelProvenance check(ZipFile zip) throws IOException {
-    ModelProvenance provenance = provenance(zip);
-    NetworkLayout layout = layout(provenance);
-    int parameters = Math.toIntExact(layout.parameterCount());
-    checkClasses(configuration(zip), layout, provenance);
+  ModelProvenance check() throws IOException {
+    int parameters = Math.toIntExact(layout().parameterCount());
+    checkClasses();
     for (String entry : ModelFileEntries.coefficients(provenance)) {
-      try (InputStream in = open(zip, entry, parameters)) {
-        Nd4jArrayCodec.check(entry, in, parameters);
-      }
+      checkArray(entry, parameters);
     }
     if (zip.getEntry(ModelFile.UPDATER_STATE) != null) {
-      int stateSize = provenance.optimizerStateSize();
-      try (InputStream in = open(zip, ModelFile.UPDATER_STATE, stateSize)) {
-        Nd4jArrayCodec.check(ModelFile.UPDATER_STATE, in, stateSize);
-      }
+      checkArray(ModelFile.UPDATER_STATE, provenance.optimizerStateSize());
     }
-    var unused = familiarity(zip, provenance);
+    var unused = familiarity();
     TreeEntries.read(zip, provenance);
-    adapters(zip, provenance);
+    adapters();
     return provenance;
   }
 
-  static TrainedModel forPrediction(ZipFile zip) throws IOException {
-    ModelProvenance provenance = provenance(zip);
-    NoveltyDetector detector = familiarity(zip, provenance);
-    NetworkLayout layout = layout(provenance);
+  TrainedModel forPrediction() throws IOException {
+    NoveltyDetector detector = familiarity();
+    checkClasses();
     List<BlendedTrees> trees = TreeEntries.read(zip, provenance);
-    checkClasses(configuration(zip), layout, provenance);
     Iterator<String> entries = ModelFileEntries.arrays(provenance).iterator();
     TrainedModel model =
-        TrainedModel.forPrediction(provenance, into -> readInto(into, zip, entries.next()))
+        TrainedModel.forPrediction(provenance, into -> readInto(into, entries.next()))
             .withTrees(trees);
     return detector == null ? model : model.with(detector);
   }
 
-  private static void readInto(FloatArray parameters, ZipFile zip, String entry)
-      throws IOException {
-    try (InputStream in = open(zip, entry, parameters.length())) {
+  private void readInto(FloatArray parameters, String entry) throws IOException {
+    try (InputStream in = open(entry, parameters.length())) {
       Nd4jArrayCodec.readInto(parameters, entry, in);
     }
   }
 
   /** Reads a network's state without building the network, which would double the memory. */
-  static NetworkState state(ZipFile zip, int network) throws IOException {
-    ModelProvenance provenance = provenance(zip);
-    checkClasses(configuration(zip), layout(provenance), provenance);
+  NetworkState state(int network) throws IOException {
+    checkClasses();
     Objects.checkIndex(network, provenance.networkCount());
     int parameters = Math.toIntExact(provenance.layout().parameterCount());
-    FloatArray coefficients = array(zip, ModelFile.coefficients(network), parameters);
-    LoraAdapters adapters = adapters(zip, provenance);
+    FloatArray coefficients = array(ModelFile.coefficients(network), parameters);
+    LoraAdapters adapters = adapters();
     if (adapters != null) {
       coefficients = FloatArray.joined(List.of(coefficients, adapters.values()));
     }
     FloatArray optimizerState =
         network > 0 || zip.getEntry(ModelFile.UPDATER_STATE) == null
             ? FloatArray.of(new float[0])
-            : array(zip, ModelFile.UPDATER_STATE, provenance.optimizerStateSize());
+            : array(ModelFile.UPDATER_STATE, provenance.optimizerStateSize());
     return new NetworkState(
         coefficients, optimizerState, provenance.iterations(), provenance.epochs());
   }
 
-  static ModelProvenance provenance(ZipFile zip) throws IOException {
-    byte[] json = text(zip, ModelFile.PROVENANCE);
-    try {
-      ModelProvenance provenance = Json.readStrict(json, ModelProvenance.class);
-      if (provenance.iterations() < 0 || provenance.epochs() < 0) {
-        throw new InvalidModelException("has a negative number of epochs or iterations");
-      }
-      ModelFileEntries.checkNetworks(zip, provenance);
-      return provenance;
-    } catch (JacksonException e) {
-      throw new InvalidModelException("has a provenance that cannot be read", e);
-    }
-  }
-
-  private static NetworkLayout layout(ModelProvenance provenance) {
+  private NetworkLayout layout() {
     try {
       return provenance.layout();
     } catch (TrainyardException | IllegalArgumentException | ArithmeticException e) {
@@ -243,7 +226,7 @@ final class ModelFileReader {
     }
   }
 
-  private static JsonNode configuration(ZipFile zip) throws IOException {
+  private JsonNode configuration() throws IOException {
     try {
       return Json.tree(text(zip, ModelFile.CONFIGURATION));
     } catch (JacksonException e) {
@@ -255,30 +238,16 @@ final class ModelFileReader {
    * Rejects a DL4J configuration that names unexpected Java classes. Trainyard itself never builds
    * a network from the file's configuration, but plain DL4J does.
    */
-  private static void checkClasses(
-      JsonNode configuration, NetworkLayout layout, ModelProvenance provenance) throws IOException {
-    String own = NetworkConfiguration.of(layout, provenance.hyperparameters()).toJson(0, 0);
-    Set<String> known = classes(Json.tree(own.getBytes(StandardCharsets.UTF_8)));
-    for (String named : classes(configuration)) {
+  private void checkClasses() throws IOException {
+    JsonNode configuration = configuration();
+    String own = NetworkConfiguration.of(layout(), provenance.hyperparameters()).toJson(0, 0);
+    List<String> known = Json.tree(own.getBytes(StandardCharsets.UTF_8)).findValuesAsText("@class");
+    for (String named : configuration.findValuesAsText("@class")) {
       if (!known.contains(named)) {
         throw new InvalidModelException(
             "names a class that its network does not use, \"" + Words.printable(named) + "\"");
       }
     }
-  }
-
-  private static Set<String> classes(JsonNode configuration) {
-    Set<String> classes = new HashSet<>();
-    collect(configuration, classes);
-    return classes;
-  }
-
-  private static void collect(JsonNode node, Set<String> classes) {
-    JsonNode named = node.get("@class");
-    if (named != null) {
-      classes.add(named.asText());
-    }
-    node.forEach(child -> collect(child, classes));
   }
 
   private static byte[] text(ZipFile zip, String name) throws IOException {
@@ -292,13 +261,19 @@ final class ModelFileReader {
     }
   }
 
-  private static FloatArray array(ZipFile zip, String name, int length) throws IOException {
-    try (InputStream in = open(zip, name, length)) {
+  private FloatArray array(String name, int length) throws IOException {
+    try (InputStream in = open(name, length)) {
       return Nd4jArrayCodec.read(name, in, length);
     }
   }
 
-  private static InputStream open(ZipFile zip, String name, int length) throws IOException {
+  private void checkArray(String name, int length) throws IOException {
+    try (InputStream in = open(name, length)) {
+      Nd4jArrayCodec.check(name, in, length);
+    }
+  }
+
+  private InputStream open(String name, int length) throws IOException {
     ZipEntry entry = zip.getEntry(name);
     if (entry.getSize() != Nd4jArrayCodec.encodedLength(length)) {
       throw new InvalidModelException(

@@ -160,11 +160,6 @@ public final class Network implements TrainableNetwork {
     return computation.parameterGroups();
   }
 
-  /** Returns the number of floats that the optimizer's state has for each trained parameter. */
-  public int momentCount() {
-    return Optimizer.of(hyperparameters, layout.model()).momentCount();
-  }
-
   /** Returns the number of batches trained on so far. */
   public long iteration() {
     return dl4j.iteration();

@@ -201,7 +201,9 @@ class OwnLayersTest {
       FastPathTest.assertClose(fast.predict(batch), dl4j.predict(batch), 1e-4f);
     }
     assertThat(dl4j.liveState().optimizerState().length())
-        .isEqualTo(layout.description().trainedParameterCount() * dl4j.momentCount());
+        .isEqualTo(
+            layout.description().trainedParameterCount()
+                * Optimizer.of(settings, layout.model()).momentCount());
     fast.release();
     dl4j.release();
   }
