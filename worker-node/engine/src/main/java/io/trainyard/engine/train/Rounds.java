@@ -4,6 +4,7 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.Network;
+import io.trainyard.engine.probe.ProbeSchedule;
 import io.trainyard.engine.train.TrainingListener.Warning;
 import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
 import io.trainyard.engine.train.adaptive.AdaptiveTrainer;
@@ -11,21 +12,26 @@ import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.RoundScaling;
 import io.trainyard.engine.train.parallel.RoundTrainer;
+import io.trainyard.engine.train.parallel.WorkerCountHistory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 
 /**
  * Trains the next round of a {@link TrainingLoop}: one batch on a single computer, a round of local
  * SGD with {@code --workers}, or a task beside adaptive helpers. Not thread-safe.
  */
 final class Rounds implements AutoCloseable {
+  private final TrainingJob job;
   private final ProgressTracker tracker;
   private final TrainingListener listener;
-  private final RoundSchedule schedule;
+  private final WorkerCountHistory workerCounts;
+  private final ProbeSchedule probes;
   private final BatchTrainer batchTrainer;
   private final RoundTrainer roundTrainer;
   private final Optional<AdaptiveHelpers> helpers;
@@ -41,9 +47,17 @@ final class Rounds implements AutoCloseable {
       PhaseTimer timer,
       LongSupplier ticker) {
     BatchTrainer batches = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
+    TrainingProgress from = job.startProgress();
+    this.job = job;
     this.tracker = tracker;
     this.listener = listener;
-    this.schedule = new RoundSchedule(job, tracker, workers, network);
+    this.workerCounts = new WorkerCountHistory(workers, from.workers());
+    this.probes =
+        new ProbeSchedule(
+            network.rows(),
+            job.hyperparameters().batchSize(),
+            from.iteration(),
+            from.continuesAnotherTraining());
     this.batchTrainer = batches;
     this.roundTrainer = new RoundTrainer(network, batches, workers, timer, ticker);
     this.helpers = workers.adaptive();
@@ -66,24 +80,44 @@ final class Rounds implements AutoCloseable {
 
   private Optional<List<BatchMetrics>> trainShared(AdaptiveTrainer shared, BooleanSupplier stopped)
       throws IOException {
-    schedule.recordWorkers(shared.workerCount());
+    workerCounts.record(tracker.iteration(), shared.workerCount());
     measureIfDue(lastBatches);
-    return shared.train(schedule.maxRoundIterations(), stopped);
+    return shared.train(maxRoundIterations(), stopped);
   }
 
   private Optional<List<BatchMetrics>> trainRound(BooleanSupplier stopped) throws IOException {
-    Round round = schedule.next();
+    int shards = workerCounts.chooseForNextRound(tracker.iteration());
+    RoundScaling scaling = RoundScaling.of(job.layout(), job.hyperparameters(), shards);
+    Round round = plan(shards, scaling);
     measureIfDue(round.iterations());
     double before = busySeconds();
-    float outerRate = schedule.scaling(round.shardCount()).outerRate();
-    Optional<List<BatchMetrics>> trained = roundTrainer.train(round, outerRate, stopped);
+    Optional<List<BatchMetrics>> trained = roundTrainer.train(round, scaling.outerRate(), stopped);
     long nanos = Math.round((busySeconds() - before) * 1e9);
     helpers.ifPresent(free -> free.wholeBatchTrained(nanos, /* shared= */ false));
     return trained;
   }
 
+  /** Chooses the iterations of the next round, and the learning rate of each. */
+  private Round plan(int shards, RoundScaling scaling) {
+    long position = tracker.position();
+    long perEpoch = job.iterationsPerEpoch();
+    List<Double> learningRates =
+        LongStream.range(position, position + Math.min(maxRoundIterations(), scaling.iterations()))
+            .mapToObj(at -> scaling.rateFactor() * tracker.learningRateAt(at))
+            .toList();
+    return new Round(
+        Math.toIntExact(position / perEpoch + 1), position % perEpoch, shards, learningRates);
+  }
+
+  /** A round ends with its epoch at the latest, or where recorded steering must be replayed. */
+  private long maxRoundIterations() {
+    return Math.min(tracker.iterationsLeftInEpoch(), tracker.iterationsUntilSteering());
+  }
+
+  /** Must be called once for each round. */
   private void measureIfDue(int iterations) {
-    if (schedule.isMeasured(iterations) && listener.wantsLayerStatistics()) {
+    boolean due = probes.advanceTo(tracker.iteration() + iterations);
+    if (due && tracker.hasRoomForSample() && listener.wantsLayerStatistics()) {
       batchTrainer.measureNextStep(() -> listener.warn(Warning.NO_LAYER_STATISTICS));
     }
   }
@@ -123,7 +157,7 @@ final class Rounds implements AutoCloseable {
   }
 
   List<WorkerCountChange> workerChanges() {
-    return schedule.workerChanges();
+    return workerCounts.changes();
   }
 
   /** Frees what only the training of an epoch needs, to make room for its validation. */

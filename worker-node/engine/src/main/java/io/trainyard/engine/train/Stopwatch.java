@@ -2,7 +2,7 @@ package io.trainyard.engine.train;
 
 import java.util.function.LongSupplier;
 
-/** Measures the seconds of one activity, without suspensions. Not thread-safe. */
+/** Measures the seconds of one activity. Not thread-safe. */
 public final class Stopwatch {
   private final LongSupplier ticker;
   private double seconds;
@@ -17,11 +17,6 @@ public final class Stopwatch {
   public void start() {
     since = ticker.getAsLong();
     running = true;
-  }
-
-  /** Subtracts a suspension that has happened since {@link #start}. */
-  public void exclude(long nanos) {
-    since += nanos;
   }
 
   /** Adds time in which others have worked on the activity before {@link #start}. */

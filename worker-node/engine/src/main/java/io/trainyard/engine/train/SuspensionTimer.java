@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 public final class SuspensionTimer implements StopSignal {
   private final StopSignal stop;
   private final LongSupplier ticker;
-  private long blockedNanos;
+
   private long totalBlockedNanos;
 
   public SuspensionTimer(StopSignal stop, LongSupplier ticker) {
@@ -20,18 +20,12 @@ public final class SuspensionTimer implements StopSignal {
   public boolean isStopRequested() {
     long start = ticker.getAsLong();
     boolean stopRequested = stop.isStopRequested();
-    blockedNanos = ticker.getAsLong() - start;
-    totalBlockedNanos += blockedNanos;
+    totalBlockedNanos += ticker.getAsLong() - start;
     return stopRequested;
   }
 
   /** Returns the time of the ticker without all suspensions. */
-  long activeNanos() {
+  public long activeNanos() {
     return ticker.getAsLong() - totalBlockedNanos;
-  }
-
-  /** Returns how long the last call of {@link #isStopRequested} blocked. */
-  public long blockedNanos() {
-    return blockedNanos;
   }
 }

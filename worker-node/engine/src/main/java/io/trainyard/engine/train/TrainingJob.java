@@ -86,12 +86,12 @@ public record TrainingJob(
    * @throws IllegalArgumentException if the state cannot belong to this data and batch size
    */
   public TrainingJob resumingFrom(TrainingSnapshot state, List<AppliedSteering> steering) {
-    return with(Optional.of(state), steering);
+    return with(Optional.of(state), steering, groups, networks, budget);
   }
 
   /** Returns this job with the steering of earlier attempts, which may be in any order. */
   public TrainingJob withRecordedSteering(List<AppliedSteering> steering) {
-    return with(resumeFrom, steering);
+    return with(resumeFrom, steering, groups, networks, budget);
   }
 
   /**
@@ -121,45 +121,15 @@ public record TrainingJob(
   }
 
   public TrainingJob withGroups(ItemGroups newGroups) {
-    return new TrainingJob(
-        layout,
-        hyperparameters,
-        training,
-        validation,
-        test,
-        resumeFrom,
-        recordedSteering,
-        newGroups,
-        networks,
-        budget);
+    return with(resumeFrom, recordedSteering, newGroups, networks, budget);
   }
 
   public TrainingJob withNetworks(Network.Factory factory) {
-    return new TrainingJob(
-        layout,
-        hyperparameters,
-        training,
-        validation,
-        test,
-        resumeFrom,
-        recordedSteering,
-        groups,
-        factory,
-        budget);
+    return with(resumeFrom, recordedSteering, groups, factory, budget);
   }
 
   public TrainingJob withBudget(TrainingBudget time) {
-    return new TrainingJob(
-        layout,
-        hyperparameters,
-        training,
-        validation,
-        test,
-        resumeFrom,
-        recordedSteering,
-        groups,
-        networks,
-        Optional.of(time));
+    return with(resumeFrom, recordedSteering, groups, networks, Optional.of(time));
   }
 
   /** Returns a job that trains this layout from the beginning, on another encoding of the items. */
@@ -249,15 +219,20 @@ public record TrainingJob(
     return (training.items() + batch - 1) / batch;
   }
 
-  private TrainingJob with(Optional<TrainingSnapshot> state, List<AppliedSteering> steering) {
+  private TrainingJob with(
+      Optional<TrainingSnapshot> resumeFrom,
+      List<AppliedSteering> recordedSteering,
+      ItemGroups groups,
+      Network.Factory networks,
+      Optional<TrainingBudget> budget) {
     return new TrainingJob(
         layout,
         hyperparameters,
         training,
         validation,
         test,
-        state,
-        steering,
+        resumeFrom,
+        recordedSteering,
         groups,
         networks,
         budget);

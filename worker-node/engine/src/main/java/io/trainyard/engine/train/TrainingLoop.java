@@ -25,8 +25,8 @@ import java.util.function.LongSupplier;
  * <p>A training step takes this path:
  *
  * <ol>
- *   <li>{@link Rounds} takes the next {@link Round} with its learning rates from the {@link
- *       RoundSchedule}. On one computer, a round is a single batch.
+ *   <li>{@link Rounds} plans the next {@link Round} with its learning rates. On one computer, a
+ *       round is a single batch.
  *   <li>{@link RoundTrainer} trains the round. With {@code --workers}, it gives each worker a part
  *       of every batch and averages their parameters. If other computers help without that option,
  *       {@link AdaptiveTrainer} is used instead.
@@ -78,7 +78,7 @@ public final class TrainingLoop implements RunningTraining {
       listener.warn(Warning.SLOW_LAYERS);
     }
     this.evaluator = new HeldOutEvaluator(job, network, listener, stopSignal, timer);
-    this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
+    this.epochWatch = new Stopwatch(stopSignal::activeNanos, from.epoch().seconds());
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
     this.tracker =
         new ProgressTracker(
@@ -135,7 +135,7 @@ public final class TrainingLoop implements RunningTraining {
     return run(
         () -> {
           Optional<TrainingOutcome> outcome = Optional.empty();
-          while (outcome.isEmpty() && !isStopped()) {
+          while (outcome.isEmpty() && !stopSignal.isStopRequested()) {
             outcome = runEpoch();
           }
           return outcome.orElse(stopped());
@@ -199,7 +199,7 @@ public final class TrainingLoop implements RunningTraining {
       curve.startAt(epochWatch.seconds());
       epochWatch.include(headStartNanos);
       while (tracker.iterationsLeftInEpoch() > 0) {
-        if (isStopped()) {
+        if (stopSignal.isStopRequested()) {
           return Optional.of(stopped());
         }
         applySteering();
@@ -254,7 +254,7 @@ public final class TrainingLoop implements RunningTraining {
     return rounds.skipTrainedItems(
         () -> {
           listener.stepDone(TrainingPhase.LOAD);
-          return isStopped();
+          return stopSignal.isStopRequested();
         });
   }
 
@@ -380,13 +380,7 @@ public final class TrainingLoop implements RunningTraining {
   /** Also reports progress, because a round with helpers can take minutes and is no hang. */
   private boolean isStoppedWithinRound() {
     listener.stepDone(TrainingPhase.TRAIN);
-    return isStopped();
-  }
-
-  private boolean isStopped() {
-    boolean stopRequested = stopSignal.isStopRequested();
-    epochWatch.exclude(stopSignal.blockedNanos());
-    return stopRequested;
+    return stopSignal.isStopRequested();
   }
 
   private TrainingOutcome stopped() {

@@ -84,7 +84,7 @@ public final class CrossValidationLoop implements RunningTraining {
         new ProgressTracker(job, earlyStopping, curve, listener, steering, Optional.empty());
     this.workers = new WorkerCountHistory(HelperWorkers.NONE, from.workers());
     this.fallback = new FallbackFolds(job);
-    this.stopwatch = new Stopwatch(ticker, 0);
+    this.stopwatch = new Stopwatch(stopSignal::activeNanos, 0);
     this.timer = new PhaseTimer(ticker);
     this.epochSeconds = from.epoch().seconds();
   }
@@ -160,9 +160,7 @@ public final class CrossValidationLoop implements RunningTraining {
 
   private boolean isStopped() {
     listener.stepDone(TrainingPhase.TRAIN);
-    boolean stopRequested = stopSignal.isStopRequested();
-    stopwatch.exclude(stopSignal.blockedNanos());
-    return stopRequested;
+    return stopSignal.isStopRequested();
   }
 
   /**
