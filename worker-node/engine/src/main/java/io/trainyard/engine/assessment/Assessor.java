@@ -1,16 +1,22 @@
 package io.trainyard.engine.assessment;
 
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Caveat;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.diagnosis.Diagnosis;
-import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.targets.ItemPosition;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,6 +34,7 @@ public final class Assessor {
   private static final int MIN_TRAINING_ITEMS = 100;
   private static final int TRAINING_ITEMS_WITH_FOLDS = 500;
   private static final int MAX_TRAINING_ITEMS = 20_000;
+  private static final int SIMILAR_PICTURES = 3;
 
   /** An assessment, and the predictions on which its estimate is based. */
   public record Result(Assessment assessment, StoredPredictions predictions) {}
@@ -45,12 +52,7 @@ public final class Assessor {
     }
     ItemPredictor predictor = new ItemPredictor(training);
     Scorer scorer = training.scorer().crossFitted(training.heldOut());
-    List<ScoredPrediction> heldOut =
-        training.heldOut().stream()
-            .map(
-                prediction ->
-                    scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
-            .toList();
+    List<ScoredPrediction> heldOut = scorer.scoreAll(training.heldOut());
     Optional<HeldOutEstimate> heldOutEstimate =
         HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, predictor, heldOut));
     return heldOutEstimate.isEmpty()
@@ -73,7 +75,7 @@ public final class Assessor {
         heldOut.stream().anyMatch(prediction -> prediction.position().split() == Split.TRAINING);
     List<ScoredPrediction> onTrainingItems =
         scoreTrainingSample(
-            training, hasOutOfFold ? TRAINING_ITEMS_WITH_FOLDS : MAX_TRAINING_ITEMS);
+            training, predictor, hasOutOfFold ? TRAINING_ITEMS_WITH_FOLDS : MAX_TRAINING_ITEMS);
     Scorer scorer = training.scorer();
     List<ScoredPrediction> worst =
         scorer.worstMistakes(heldOutEstimate.predictions()).limit(MAX_MISTAKES).toList();
@@ -88,7 +90,7 @@ public final class Assessor {
                 .filter(prediction -> !training.isConfirmed(prediction.position()))
                 .limit(MAX_DOUBTFUL_LABELS)
                 .toList());
-    ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
+    Map<Place, List<Place>> similar = similarPictures(training, List.of(worst, doubtful));
     return new Assessment(
             heldOutEstimate.verdict(training, changes),
             new Findings(training, heldOutEstimate, onTrainingItems, diagnosis).list(),
@@ -96,8 +98,8 @@ public final class Assessor {
             scorer.thresholdCurve(heldOutEstimate.predictions()),
             scorer.scatterPoints(heldOutEstimate.predictions()),
             PermutationImportance.of(training, predictor),
-            describer.describe(worst),
-            describer.describe(doubtful),
+            scorer.describeAll(worst, similar),
+            scorer.describeAll(doubtful, similar),
             List.of(),
             /* verdict= */ null,
             scorer.confusionMatrix(heldOutEstimate.predictions()),
@@ -106,6 +108,30 @@ public final class Assessor {
             List.of(),
             null)
         .withCaveat(heldOutEstimate.worsensWithTime(training) ? Caveat.GROWING_ERROR : null);
+  }
+
+  /** Finds the most similar training pictures for the first pictures of each list. */
+  private static Map<Place, List<Place>> similarPictures(
+      FinishedTraining training, List<List<ScoredPrediction>> lists) throws IOException {
+    ModelProvenance model = training.provenance();
+    if (!model.kind().offers(Encoder.Input.PICTURES, new ItemShape(model.itemShape()))) {
+      return Map.of();
+    }
+    List<ItemPosition> shown =
+        lists.stream()
+            .flatMap(list -> list.stream().limit(Assessment.DEFAULT_ITEMS))
+            .map(ScoredPrediction::position)
+            .toList();
+    List<AssessmentItemReader.Item> pictures =
+        List.copyOf(new AssessmentItemReader(training).readAt(shown).values());
+    Map<Place, List<Place>> similar = new HashMap<>();
+    for (NearestNeighbours neighbours :
+        NearestNeighbours.of(training, pictures, SIMILAR_PICTURES)) {
+      similar.put(
+          neighbours.item().position().place(),
+          neighbours.nearest().stream().map(other -> other.position().place()).toList());
+    }
+    return similar;
   }
 
   /** Returns how many of its first training items a single network predicts in its assessment. */
@@ -122,19 +148,16 @@ public final class Assessor {
   }
 
   /** Scores the networks without their trees on the first training items. */
-  private static List<ScoredPrediction> scoreTrainingSample(FinishedTraining training, int maxItems)
-      throws IOException {
-    ItemPredictor predictor = ItemPredictor.withoutTrees(training);
-    List<Network> allNetworks = training.model().networks();
-    long count =
-        trainingSampleSize(
-            training.job(), maxItems, training.forwardPassBudget() / allNetworks.size());
+  private static List<ScoredPrediction> scoreTrainingSample(
+      FinishedTraining training, ItemPredictor predictor, int maxItems) throws IOException {
+    long forwardPasses = training.forwardPassBudget() / training.model().networks().size();
+    long count = trainingSampleSize(training.job(), maxItems, forwardPasses);
     List<ScoredPrediction> predictions = new ArrayList<>();
     new AssessmentItemReader(training)
         .readFirst(
             Split.TRAINING,
             count,
-            items -> predictions.addAll(predictor.scoreTrainingItems(allNetworks, items)));
+            items -> predictions.addAll(predictor.scoreTrainingItems(items)));
     return predictions;
   }
 }

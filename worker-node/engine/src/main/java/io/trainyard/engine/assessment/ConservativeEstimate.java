@@ -35,7 +35,7 @@ record ConservativeEstimate(
   private static final int MAX_TRIED_PREDICTIONS = 200;
 
   Estimate of(DataChanges changes) {
-    List<ScoredPrediction> all = scoreAll(predictions);
+    List<ScoredPrediction> all = scorer.scoreAll(predictions);
     Estimate newest = estimator.apply(all);
     List<HeldOutPrediction> original =
         predictions.stream().filter(prediction -> !isAdded(prediction, changes)).toList();
@@ -66,7 +66,7 @@ record ConservativeEstimate(
     List<HeldOutPrediction> added =
         predictions.stream().filter(prediction -> isAdded(prediction, changes)).toList();
     return gain(worstCase, earlier)
-            > Math.max(0, gain(estimator.apply(scoreAll(original)), worstCase))
+            > Math.max(0, gain(estimator.apply(scorer.scoreAll(original)), worstCase))
         && !looksSelfLabelled(errors(added), errors(original));
   }
 
@@ -144,11 +144,7 @@ record ConservativeEstimate(
   }
 
   private double[] errors(List<HeldOutPrediction> heldOut) {
-    return scoreAll(heldOut).stream().mapToDouble(ScoredPrediction::error).toArray();
-  }
-
-  private List<ScoredPrediction> scoreAll(List<HeldOutPrediction> heldOut) {
-    return heldOut.stream().map(prediction -> score(prediction, prediction.label())).toList();
+    return scorer.scoreAll(heldOut).stream().mapToDouble(ScoredPrediction::error).toArray();
   }
 
   private ScoredPrediction score(HeldOutPrediction one, double[] label) {

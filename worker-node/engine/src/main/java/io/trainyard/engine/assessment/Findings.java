@@ -165,7 +165,7 @@ final class Findings {
                 heldOut.predictions().size(),
                 FineTuningFindings.shown(estimate.score()),
                 FineTuningFindings.shown(metric.of(estimate.baseline())),
-                List.of(ScoreMetric.ACCURACY, ScoreMetric.F1, ScoreMetric.ERROR).indexOf(metric)))
+                FineTuningFindings.METRICS.indexOf(metric)))
         : Optional.empty();
   }
 

@@ -41,7 +41,7 @@ public final class FineTuningFindings {
    * The metrics in the order in which findings number them. The next number is the F1 of a rare
    * class.
    */
-  private static final List<ScoreMetric> METRICS =
+  static final List<ScoreMetric> METRICS =
       List.of(ScoreMetric.ACCURACY, ScoreMetric.F1, ScoreMetric.ERROR);
 
   private FineTuningFindings() {}
@@ -111,13 +111,7 @@ public final class FineTuningFindings {
       TrainingJob job, List<String> labels, List<HeldOutPrediction> predictions) {
     ItemTarget target = job.layout().itemTarget();
     Scorer scorer = target.scorer(labels, target.calibrate(predictions));
-    return StoredPredictions.of(
-        job,
-        predictions.stream()
-            .map(
-                prediction ->
-                    scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
-            .toList());
+    return StoredPredictions.of(job, scorer.scoreAll(predictions));
   }
 
   private static Finding verdict(StoredPredictions frozen, StoredPredictions tuned, int metric) {

@@ -8,7 +8,8 @@ import io.trainyard.engine.targets.Scorer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Runs the networks of a finished training, each blended with its trees. It is not thread-safe. */
@@ -17,26 +18,12 @@ final class ItemPredictor {
   private final FinishedTraining training;
   private final Batch batch;
   private final Runnable cancelCheck;
-  private final BiFunction<List<Network>, Batch, float[]> predictions;
 
   ItemPredictor(FinishedTraining training) {
     this(training, training.cancelCheck());
   }
 
   ItemPredictor(FinishedTraining training, Runnable cancelCheck) {
-    this(training, cancelCheck, training.model()::meanOutputsWithTrees);
-  }
-
-  /** Leaves out the trees, which fit their training items much more closely than a network does. */
-  static ItemPredictor withoutTrees(FinishedTraining training) {
-    return new ItemPredictor(training, training.cancelCheck(), TrainedModel::meanOutputs);
-  }
-
-  private ItemPredictor(
-      FinishedTraining training,
-      Runnable cancelCheck,
-      BiFunction<List<Network>, Batch, float[]> predictions) {
-    this.predictions = predictions;
     this.cancelCheck = cancelCheck;
     this.training = training;
     this.batch = training.model().network().newBatch(training.model().batchSize());
@@ -44,6 +31,11 @@ final class ItemPredictor {
 
   /** Returns the mean outputs of these networks for each item, before calibration. */
   List<float[]> predict(List<Network> networks, List<AssessmentItemReader.Item> items) {
+    return inBatches(items, () -> training.model().meanOutputsWithTrees(networks, batch));
+  }
+
+  private List<float[]> inBatches(
+      List<AssessmentItemReader.Item> items, Supplier<float[]> predictBatch) {
     int outputSize = training.job().layout().target().outputSize();
     List<float[]> outputs = new ArrayList<>();
     for (int first = 0; first < items.size(); first += batch.capacity()) {
@@ -51,7 +43,7 @@ final class ItemPredictor {
       items
           .subList(first, Math.min(items.size(), first + batch.capacity()))
           .forEach(item -> batch.add(item.features()));
-      float[] flat = predictions.apply(networks, batch);
+      float[] flat = predictBatch.get();
       for (int i = 0; i < batch.items(); i++) {
         outputs.add(Arrays.copyOfRange(flat, i * outputSize, (i + 1) * outputSize));
       }
@@ -64,15 +56,16 @@ final class ItemPredictor {
     return scoreOutputs(items, predict(networks, items));
   }
 
-  /** Scores consecutive training items, and uses their known predictions if there are any. */
-  List<ScoredPrediction> scoreTrainingItems(
-      List<Network> networks, List<AssessmentItemReader.Item> items) {
-    return scoreOutputs(
-        items,
-        training
-            .knownPredictions()
-            .of(items.get(0).position().index(), items.size())
-            .orElseGet(() -> predict(networks, items)));
+  /**
+   * Scores consecutive training items, and uses their known predictions if there are any. It leaves
+   * out the trees, which fit their training items much more closely than a network does.
+   */
+  List<ScoredPrediction> scoreTrainingItems(List<AssessmentItemReader.Item> items) {
+    List<Network> networks = training.model().networks();
+    Supplier<float[]> withoutTrees = () -> TrainedModel.meanOutputs(networks, batch);
+    Optional<List<float[]>> known =
+        training.knownPredictions().of(items.get(0).position().index(), items.size());
+    return scoreOutputs(items, known.orElseGet(() -> inBatches(items, withoutTrees)));
   }
 
   private List<ScoredPrediction> scoreOutputs(

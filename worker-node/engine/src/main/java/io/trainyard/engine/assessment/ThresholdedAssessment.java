@@ -171,15 +171,8 @@ public record ThresholdedAssessment(
   private ItemPage mistakes(Scorer scorer, List<ScoredPrediction> predictions) {
     Map<AssessedItem.Place, List<AssessedItem.Place>> similar = new HashMap<>();
     stored.mistakes().items().forEach(item -> similar.put(item.place(), item.similar()));
-    return ItemPage.of(
-        scorer
-            .worstMistakes(predictions)
-            .limit(Assessor.MAX_MISTAKES)
-            .map(
-                prediction ->
-                    scorer.describe(
-                        prediction, similar.getOrDefault(prediction.position().place(), List.of())))
-            .toList());
+    return scorer.describeAll(
+        scorer.worstMistakes(predictions).limit(Assessor.MAX_MISTAKES).toList(), similar);
   }
 
   private ItemPage stillWrong(ItemPage page) {

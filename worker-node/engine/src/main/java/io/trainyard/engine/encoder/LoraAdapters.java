@@ -43,7 +43,6 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
     };
   }
 
-  /** The last two linear layers of a block are its MLP, so one of their sides is wider. */
   /** Returns the number of parameters in each block that has adapters, in their order. */
   public static List<Integer> sizesOfBlocks(Encoder encoder) {
     Map<String, Integer> sizes = new LinkedHashMap<>();
@@ -55,6 +54,7 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
     return List.copyOf(sizes.values());
   }
 
+  /** The last two linear layers of a block are its MLP, so one of their sides is wider. */
   private static List<Parameter> ofBlocks(
       Encoder encoder, int first, int end, List<String> layers) {
     List<Parameter> parameters = new ArrayList<>();

@@ -3,15 +3,18 @@ package io.trainyard.engine.encoder;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.encoder.EncoderArchitecture.ForTexts;
 import io.trainyard.engine.graph.OnnxGraph;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The input of a network for a row with texts: its tabular features, the {@link HashedWords} of its
@@ -25,6 +28,9 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
 
   /** Hashing a text takes as long as this many operations of an encoder. */
   private static final double GIGAFLOPS_OF_WORDS = 0.01;
+
+  /** Bounds the memory for tokens. */
+  private static final int ITEMS_AT_ONCE = 512;
 
   /** Returns how many tokens of a text an encoder reads, as its publisher gives it. */
   public static int maxTokens(Encoder encoder) {
@@ -109,8 +115,53 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
 
   @Override
   public Embedder open(WeightsSource weights) throws IOException {
-    return new TextEmbedder(
-        this, encoder.isPresent() ? SentenceEncoder.open(encoder.get(), weights) : null);
+    SentenceEncoder sentences =
+        encoder.isPresent() ? SentenceEncoder.open(encoder.get(), weights) : null;
+    return new Embedder() {
+      @Override
+      public float[][] embed(List<ItemContent> items) {
+        return TextEmbedding.this.embed(items, sentences);
+      }
+
+      @Override
+      public void close() {
+        if (sentences != null) {
+          sentences.close();
+        }
+      }
+    };
+  }
+
+  private float[][] embed(List<ItemContent> items, @Nullable SentenceEncoder sentences) {
+    float[][] rows = items.stream().map(this::numbersAndWords).toArray(float[][]::new);
+    for (int first = 0; sentences != null && first < rows.length; first += ITEMS_AT_ONCE) {
+      List<ItemContent> batch = items.subList(first, Math.min(rows.length, first + ITEMS_AT_ONCE));
+      float[][] embeddings =
+          sentences.embed(batch.stream().flatMap(item -> item.texts().stream()).toList());
+      copyEmbeddings(embeddings, rows, first);
+    }
+    return rows;
+  }
+
+  private float[] numbersAndWords(ItemContent item) {
+    if (item.numbers().length != table.itemSize() || item.texts().size() != table.texts().size()) {
+      throw new IllegalArgumentException(
+          "an item has %d numbers and %d texts".formatted(table.itemSize(), table.texts().size()));
+    }
+    float[] row = Arrays.copyOf(item.numbers(), size());
+    float[] words = HashedWords.of(item.texts());
+    System.arraycopy(words, 0, row, table.itemSize(), words.length);
+    return row;
+  }
+
+  private void copyEmbeddings(float[][] embeddings, float[][] rows, int firstRow) {
+    int texts = table.texts().size();
+    int start = table.itemSize() + HashedWords.SIZE;
+    for (int i = 0; i < embeddings.length; i++) {
+      int size = embeddings[i].length;
+      System.arraycopy(
+          embeddings[i], 0, rows[firstRow + i / texts], start + i % texts * size, size);
+    }
   }
 
   /**

@@ -35,19 +35,58 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
    */
   private static final int USUAL_WORKERS = 2;
 
+  private static final int MIN_PIXELS = 24;
+  private static final int TINY_PIXELS = 48;
+  private static final int MANY_PICTURES = 5_000;
+
+  /** If the accurate encoder would take longer, the fast one is chosen. */
+  private static final int MAX_ENCODING_SECONDS = 300;
+
   @Override
   public ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers) {
     ItemShape item = new ItemShape(view.itemShape());
     if (item.pictureChannels() == 0 || manifest.numberFormat() != NumberFormat.BYTE) {
       return fromScratch(ReasonCode.CHOSE_FOR_OTHER_ITEMS);
     }
-    return switch (PictureAdvice.of(
-        item, PicturePreparationFinder.of(manifest).fit(), view.trainingItems())) {
-      case TOO_SMALL -> fromScratch(ReasonCode.CHOSE_FOR_OTHER_ITEMS);
-      case DRAWINGS -> fromScratch(ReasonCode.CHOSE_FOR_DRAWINGS);
-      case ENOUGH_PLAIN_PICTURES -> fromScratch(ReasonCode.CHOSE_FOR_PLAIN_PICTURES);
-      case PRETRAINED -> forPhotos(item, view.items(), workers.getAsInt());
-    };
+    return reasonAgainstEncoder(
+            item, PicturePreparationFinder.of(manifest).fit(), view.trainingItems())
+        .map(PictureKind::fromScratch)
+        .orElseGet(() -> forPhotos(item, view.items(), workers.getAsInt()));
+  }
+
+  /**
+   * Returns why a network should train from scratch, or empty if a pretrained encoder is better.
+   * The choice of a model before a run and the findings after it both follow this rule, so that
+   * they cannot contradict each other.
+   */
+  private static Optional<ReasonCode> reasonAgainstEncoder(
+      ItemShape picture, PicturePreparation.Fit fit, long trainingItems) {
+    int side = Math.max(picture.length(0), picture.length(1));
+    if (side < MIN_PIXELS) {
+      // An encoder recognises nothing in so few pixels.
+      return Optional.of(ReasonCode.CHOSE_FOR_OTHER_ITEMS);
+    }
+    if (fit == PicturePreparation.Fit.DRAWING) {
+      // The encoders were pretrained on photos.
+      return Optional.of(ReasonCode.CHOSE_FOR_DRAWINGS);
+    }
+    // Encoding many tiny or grey pictures is slow and gains little.
+    boolean plain = picture.pictureChannels() == 1 || side < TINY_PIXELS;
+    return plain && trainingItems >= MANY_PICTURES
+        ? Optional.of(ReasonCode.CHOSE_FOR_PLAIN_PICTURES)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the accurate encoder, unless these workers would need too long for it.
+   *
+   * @param items the number of items in all splits
+   */
+  private static Encoder encoderFor(ItemShape picture, long items, int workers) {
+    return new PictureEmbedding(Encoder.DINOV2_SMALL, picture).seconds(items, workers)
+            <= MAX_ENCODING_SECONDS
+        ? Encoder.DINOV2_SMALL
+        : Encoder.RESNET18;
   }
 
   private static ModelAdvice fromScratch(ReasonCode reason) {
@@ -57,7 +96,7 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
   private static ModelAdvice forPhotos(ItemShape item, long items, int workers) {
     Encoder accurate = Encoder.DINOV2_SMALL;
     Encoder fast = Encoder.RESNET18;
-    if (PictureAdvice.encoderFor(item, items, workers) == accurate) {
+    if (encoderFor(item, items, workers) == accurate) {
       return ModelAdvice.pretrained(accurate, fast, ReasonCode.CHOSE_PHOTO_ENCODER, accurate.key());
     }
     int minutes =
@@ -109,10 +148,8 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
     boolean photos =
         picture != null
             && input.pictureChannels() > 0
-            && PictureAdvice.of(input, picture.fit(), trainingItems) == PictureAdvice.PRETRAINED;
-    return photos
-        ? Optional.of(PictureAdvice.encoderFor(input, items, USUAL_WORKERS))
-        : Optional.empty();
+            && reasonAgainstEncoder(input, picture.fit(), trainingItems).isEmpty();
+    return photos ? Optional.of(encoderFor(input, items, USUAL_WORKERS)) : Optional.empty();
   }
 
   /** Without a preparation, pictures must already have the size of the items. */

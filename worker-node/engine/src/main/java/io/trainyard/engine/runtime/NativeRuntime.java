@@ -72,7 +72,7 @@ public final class NativeRuntime {
    */
   public NativeReport warmUp() {
     NativeReport report = report();
-    warm(ModelType.MLP);
+    trainSmallMlp();
     return report;
   }
 
@@ -86,10 +86,11 @@ public final class NativeRuntime {
     }
   }
 
-  private static void warm(ModelType model) {
-    Hyperparameters defaults = Hyperparameters.defaultsOf(model);
+  private static void trainSmallMlp() {
+    Hyperparameters defaults = Hyperparameters.defaultsOf(ModelType.MLP);
     ItemShape shape = ItemShape.of(28, 28);
-    Network network = Network.initialise(NetworkLayout.of(model, shape, 10, defaults), defaults);
+    Network network =
+        Network.initialise(NetworkLayout.of(ModelType.MLP, shape, 10, defaults), defaults);
     Batch batch = network.newBatch(32);
     while (!batch.isFull()) {
       batch.add(new byte[shape.size()]);

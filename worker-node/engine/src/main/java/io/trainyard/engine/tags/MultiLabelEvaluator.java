@@ -1,5 +1,6 @@
 package io.trainyard.engine.tags;
 
+import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -72,5 +73,18 @@ final class MultiLabelEvaluator implements Evaluator {
 
   static double f1(double truePositives, double predicted, double actual) {
     return truePositives == 0 ? 0 : 2 * truePositives / (predicted + actual);
+  }
+
+  /** Returns the best micro F1 that predicting the same tags for all items can reach. */
+  static double baselineF1(List<ClassFigures> tags, int items) {
+    long[] counts = tags.stream().mapToLong(ClassFigures::items).sorted().toArray();
+    double actual = (double) tags.stream().mapToLong(ClassFigures::items).sum();
+    double best = 0;
+    double truePositives = 0;
+    for (int predictedTags = 1; predictedTags <= counts.length; predictedTags++) {
+      truePositives += (double) counts[counts.length - predictedTags];
+      best = Math.max(best, 2 * truePositives / ((double) predictedTags * items + actual));
+    }
+    return best;
   }
 }

@@ -13,7 +13,6 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.ItemPosition;
-import io.trainyard.engine.targets.NaiveBaseline;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.vectors.Vectors;
@@ -168,7 +167,7 @@ record MultiLabelScorer(
                 predicted + actual, f1 * (1 - f1) * Math.pow(predicted + actual, 2) / sumOfSquares);
     return Estimate.ofAccuracy(
             f1,
-            NaiveBaseline.f1(classMetrics(predictions), predictions.size()),
+            MultiLabelEvaluator.baselineF1(classMetrics(predictions), predictions.size()),
             predictions.size(),
             Math.max(1, trials * effectiveSampleSize / predictions.size()))
         .withTags(

@@ -169,10 +169,7 @@ public record MultiLabelTarget(int outputSize) implements ItemTarget {
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
     Scorer scorer = scorer(Collections.nCopies(outputSize, ""), calibration);
     List<ScoredPrediction> predictions =
-        heldOut.stream()
-            .filter(item -> item.split() == Split.TEST)
-            .map(item -> scorer.score(item.position(), item.label(), item.outputs()))
-            .toList();
+        scorer.scoreAll(heldOut.stream().filter(item -> item.split() == Split.TEST).toList());
     return predictions.isEmpty()
         ? test
         : new EvaluationResult(

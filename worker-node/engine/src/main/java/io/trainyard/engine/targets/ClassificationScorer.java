@@ -1,6 +1,11 @@
 package io.trainyard.engine.targets;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.contract.score.Estimate;
@@ -20,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +39,7 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   /** A label is doubtful only if another class is at least this many times as probable. */
   private static final double MIN_DOUBTFUL_ODDS = 2;
 
-  static final Comparator<ClassPrediction> MOST_CONFIDENT_FIRST =
+  private static final Comparator<ClassPrediction> MOST_CONFIDENT_FIRST =
       Comparator.comparingDouble(
               (ClassPrediction prediction) -> prediction.ofActual() - prediction.ofPredicted())
           .thenComparing(ScoredPrediction::position, ItemPosition.IN_ORDER);
@@ -56,9 +62,13 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
     List<ClassFigures> classes = classMetrics(predictions);
     double correct = classes.stream().mapToLong(ClassFigures::correct).sum();
-    double baseline = NaiveBaseline.accuracy(classes, predictions.size());
+    // The baseline always predicts the majority class.
+    double majority = (double) classes.stream().mapToLong(ClassFigures::items).max().orElseThrow();
     return Estimate.ofAccuracy(
-        correct / predictions.size(), baseline, predictions.size(), effectiveSampleSize);
+        correct / predictions.size(),
+        majority / predictions.size(),
+        predictions.size(),
+        effectiveSampleSize);
   }
 
   @Override
@@ -155,12 +165,46 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
 
   @Override
   public List<ClassFigures> classMetrics(List<ScoredPrediction> predictions) {
-    return new ConfusionMatrix(classNames, asClassPredictions(predictions)).classMetrics();
+    long[] items = new long[classNames.size()];
+    long[] correct = new long[classNames.size()];
+    long[] predicted = new long[classNames.size()];
+    for (ClassPrediction prediction : asClassPredictions(predictions)) {
+      items[prediction.actual()]++;
+      predicted[prediction.predicted()]++;
+      correct[prediction.actual()] += prediction.error() == 0 ? 1 : 0;
+    }
+    return IntStream.range(0, classNames.size())
+        .mapToObj(i -> new ClassAccuracy(classNames.get(i), items[i], correct[i], predicted[i]))
+        .map(ClassFigures::of)
+        .toList();
   }
 
+  /** Returns the non-empty cells with some example items each, or none for too many classes. */
   @Override
   public List<ConfusionCell> confusionMatrix(List<ScoredPrediction> predictions) {
-    return new ConfusionMatrix(classNames, asClassPredictions(predictions)).cells();
+    if (classNames.size() > ConfusionCell.MAX_CLASSES) {
+      return List.of();
+    }
+    Map<Integer, List<ClassPrediction>> cells =
+        asClassPredictions(predictions).stream()
+            .sorted(MOST_CONFIDENT_FIRST)
+            .collect(
+                groupingBy(
+                    prediction -> prediction.actual() * classNames.size() + prediction.predicted(),
+                    TreeMap::new,
+                    toList()));
+    return cells.values().stream().map(ClassificationScorer::cell).toList();
+  }
+
+  private static ConfusionCell cell(List<ClassPrediction> inCell) {
+    return new ConfusionCell(
+        inCell.get(0).actual(),
+        inCell.get(0).predicted(),
+        inCell.size(),
+        inCell.stream()
+            .limit(Assessment.DEFAULT_ITEMS)
+            .map(prediction -> prediction.position().place())
+            .toList());
   }
 
   @Override

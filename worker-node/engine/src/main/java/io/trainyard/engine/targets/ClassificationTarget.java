@@ -104,14 +104,14 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
 
   @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
-    return Calibration.of(TemperatureFitter.fit(heldOut), null, null);
+    return Calibration.of(TemperatureScaling.fit(heldOut), null, null);
   }
 
   @Override
   public Calibration calibrateEnsemble(
       List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     return Calibration.of(
-        TemperatureFitter.fitEnsemble(TemperatureFitter.fit(outOfFold), ensemble), null, null);
+        TemperatureScaling.fitEnsemble(TemperatureScaling.fit(outOfFold), ensemble), null, null);
   }
 
   @Override

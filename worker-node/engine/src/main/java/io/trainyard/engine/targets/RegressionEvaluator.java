@@ -4,6 +4,7 @@ import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
@@ -12,6 +13,8 @@ import java.util.stream.DoubleStream;
  * not thread-safe.
  */
 final class RegressionEvaluator implements Evaluator {
+  /** The 95th percentile of Student's t for one to eight degrees of freedom. */
+  private static final double[] STUDENT_T = {6.31, 2.92, 2.35, 2.13, 2.02, 1.94, 1.89, 1.86};
 
   private final RegressionTarget target;
   private final DoubleStream.Builder residuals = DoubleStream.builder();
@@ -72,6 +75,22 @@ final class RegressionEvaluator implements Evaluator {
         lossSum / count,
         List.of(),
         errors,
-        ConformalMargin.of(residuals.build().sorted().toArray()));
+        conformalMargin(residuals.build().sorted().toArray()));
+  }
+
+  /**
+   * Returns the margin of a 90 % prediction interval, by split conformal prediction (Lei et al.,
+   * 2018): a new residual is below the k-th smallest of n with probability k / (n + 1). Fewer than
+   * nine residuals cannot reach 90 %, so they are assumed to be normally distributed.
+   */
+  private static double conformalMargin(double[] sortedResiduals) {
+    int count = sortedResiduals.length;
+    if (count > STUDENT_T.length) {
+      return sortedResiduals[(int) Math.ceil(9.0 * (count + 1) / 10) - 1];
+    }
+    double sumOfSquares = Arrays.stream(sortedResiduals).map(residual -> residual * residual).sum();
+    return count == 0
+        ? RegressionTarget.BASELINE_MARGIN
+        : STUDENT_T[count - 1] * Math.sqrt(sumOfSquares / count);
   }
 }

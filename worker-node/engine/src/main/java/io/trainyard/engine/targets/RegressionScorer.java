@@ -70,7 +70,7 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
             average(all, NumberPrediction::error),
             Math.sqrt(meanSquaredError),
             varies && variance > 0 ? 1 - meanSquaredError / variance : null,
-            average(all, item -> NaiveBaseline.error(baseline, item.actual())),
+            average(all, item -> Math.abs(baseline - item.actual())),
             List.of());
     return Estimate.ofErrors(errors, effectiveSampleSize);
   }
@@ -95,7 +95,7 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
             ? item ->
                 Math.pow(target.loss().distance(baseline, item.actual()), 2)
                     - Math.pow(item.residual(), 2)
-            : item -> NaiveBaseline.error(baseline, item.actual()) - item.error();
+            : item -> Math.abs(baseline - item.actual()) - item.error();
     return SampleMean.of(asNumberPredictions(predictions).stream().mapToDouble(gain))
         .isSignificantlyPositive();
   }

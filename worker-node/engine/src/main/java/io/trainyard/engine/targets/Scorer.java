@@ -5,11 +5,13 @@ import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ThresholdCurve;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -39,6 +41,12 @@ public interface Scorer {
    * @param outputs the outputs of the model's networks before calibration
    */
   ScoredPrediction score(ItemPosition position, double[] label, float[] outputs);
+
+  default List<ScoredPrediction> scoreAll(List<HeldOutPrediction> predictions) {
+    return predictions.stream()
+        .map(item -> score(item.position(), item.label(), item.outputs()))
+        .toList();
+  }
 
   /** Returns a scorer that does not flatter the predictions to which the calibration was fitted. */
   default Scorer crossFitted(List<HeldOutPrediction> heldOut) {
@@ -80,6 +88,16 @@ public interface Scorer {
 
   /** Formats a prediction and its label for users. */
   AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar);
+
+  /** Formats predictions for users, each with the items that are known to be similar. */
+  default ItemPage describeAll(
+      List<ScoredPrediction> predictions,
+      Map<AssessedItem.Place, List<AssessedItem.Place>> similar) {
+    return ItemPage.of(
+        predictions.stream()
+            .map(item -> describe(item, similar.getOrDefault(item.position().place(), List.of())))
+            .toList());
+  }
 
   /**
    * Reports that the error on training items is much lower, unless the gap is too small to matter.

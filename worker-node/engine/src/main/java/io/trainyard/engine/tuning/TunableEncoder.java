@@ -37,8 +37,10 @@ public final class TunableEncoder implements AutoCloseable {
   private final SplitEncoder encoder;
 
   private final IntFunction<ItemContent> items;
+  private final int logitCount;
+  private final int[] usedFeatures;
   private final RowCache trunkCache;
-  private final OutputCache outputCache;
+  private final RowCache outputCache;
   private final Embedder trunk;
   private final TuningNetwork network;
   private IntFunction<Optional<float[]>> remoteOutputs = position -> Optional.empty();
@@ -59,8 +61,9 @@ public final class TunableEncoder implements AutoCloseable {
 
     this.items = items;
     this.trunkCache = new RowCache(files.create(0), encoder.trunkSize());
-    this.outputCache =
-        new OutputCache(files.create(0), encoder, layerSizes.get(layerSizes.size() - 1));
+    this.logitCount = layerSizes.get(layerSizes.size() - 1);
+    this.usedFeatures = encoder.usedInputs();
+    this.outputCache = new RowCache(files.create(0), outputRowSize());
     try {
       this.trunk = encoder.openTrunk(weights);
     } catch (IOException | RuntimeException e) {
@@ -110,37 +113,38 @@ public final class TunableEncoder implements AutoCloseable {
 
   public void setParameters(float[] values) {
     if (network.setParameters(values)) {
-      outputCache.rows().clear();
+      outputCache.clear();
     }
   }
 
   public float[][] logits(int[] positions) {
-    return Stream.of(evaluate(positions)).map(outputCache::logits).toArray(float[][]::new);
+    return Stream.of(evaluate(positions))
+        .map(row -> Arrays.copyOf(row, logitCount))
+        .toArray(float[][]::new);
   }
 
   /**
-   * Returns an output row for each item, with its logits and its {@link #features}. The rows are
-   * cached until the parameters change.
+   * Returns an output row for each item, with its logits and then those of its {@link #features}
+   * that are not always zero. The rows are cached until the parameters change.
    */
   public float[][] evaluate(int[] positions) {
-    RowCache rows = outputCache.rows();
-    for (int position : rows.missing(positions)) {
-      remoteOutputs.apply(position).ifPresent(row -> rows.put(position, row));
+    for (int position : outputCache.missing(positions)) {
+      remoteOutputs.apply(position).ifPresent(row -> outputCache.put(position, row));
     }
-    int[] missing = rows.missing(positions);
+    int[] missing = outputCache.missing(positions);
     compute(
         missing,
         network::evaluate,
         (microBatch, outputs) -> {
           for (int i = 0; i < microBatch.items().length; i++) {
-            rows.put(missing[microBatch.items()[i]], outputs.get(i));
+            outputCache.put(missing[microBatch.items()[i]], outputs.get(i));
           }
         });
-    return IntStream.of(positions).mapToObj(rows::get).toArray(float[][]::new);
+    return IntStream.of(positions).mapToObj(outputCache::get).toArray(float[][]::new);
   }
 
   public int outputRowSize() {
-    return outputCache.size();
+    return logitCount + usedFeatures.length;
   }
 
   /**
@@ -174,7 +178,12 @@ public final class TunableEncoder implements AutoCloseable {
 
   /** Returns the input of the head for an item that has been evaluated. */
   public float[] features(int position) {
-    return outputCache.features(position);
+    float[] row = outputCache.get(position);
+    float[] features = new float[encoder.whole().size()];
+    for (int i = 0; i < usedFeatures.length; i++) {
+      features[usedFeatures[i]] = row[logitCount + i];
+    }
+    return features;
   }
 
   /** Runs micro-batches in parallel. The receiver gets them in a fixed order, on this thread. */

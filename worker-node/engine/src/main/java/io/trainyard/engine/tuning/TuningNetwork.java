@@ -78,7 +78,7 @@ final class TuningNetwork implements AutoCloseable {
     return true;
   }
 
-  /** Returns a row of the {@link OutputCache} for each item. */
+  /** Computes {@link TunableEncoder#evaluate} for one micro-batch. */
   List<float[]> evaluate(MicroBatch microBatch) {
     return withPass(
         pass ->

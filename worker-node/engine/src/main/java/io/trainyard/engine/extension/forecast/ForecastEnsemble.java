@@ -2,22 +2,33 @@ package io.trainyard.engine.extension.forecast;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.forecast.ForecastBlend;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.score.MemberScore;
 import io.trainyard.data.extension.forecast.Series;
 import io.trainyard.data.extension.forecast.SpecialDays;
 import io.trainyard.engine.extension.forecast.classical.ExponentialSmoothing;
 import io.trainyard.engine.extension.forecast.classical.Theta;
 import io.trainyard.engine.kind.InferenceModel;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** The forecasters of a model by their names. The model predicts their weighted mean. */
 record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byName) {
+  private static final int BATCH_SIZE = 32;
+
+  @FunctionalInterface
+  interface Receiver {
+    void accept(Series series, List<PredictedNumber> steps) throws IOException;
+  }
+
   /** Creates all members. This is the only place that lists them. */
   static ForecastEnsemble of(ForecastPreparation model, InferenceModel inference) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
@@ -28,6 +39,30 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
         .ifPresent(
             encoder -> all.put(encoder.key(), PretrainedForecaster.of(model, inference, encoder)));
     return new ForecastEnsemble(model, all);
+  }
+
+  /**
+   * Forecasts series from their ends, with prediction intervals. It passes on the forecasts batch
+   * by batch, so that the receiver can stop the rest by throwing.
+   */
+  void predict(List<Series> all, Receiver receiver) throws IOException {
+    ConformalIntervals intervals = new ConformalIntervals(model);
+    ForecastBlend blend =
+        Objects.requireNonNullElseGet(
+            model.blend(), () -> new ForecastBlend(Map.of(), intervals.defaultMargins(), null));
+    for (int from = 0; from < all.size(); from += BATCH_SIZE) {
+      List<Series> batch = all.subList(from, Math.min(all.size(), from + BATCH_SIZE));
+      List<Series> pasts =
+          batch.stream()
+              .map(series -> series.before(series.end(), model.source(), model.horizon()))
+              .toList();
+      List<Map<String, double[]>> forecasts = forecast(pasts);
+      for (int i = 0; i < batch.size(); i++) {
+        double[] mean = mean(pasts.get(i), forecasts.get(i), blend.weights());
+        receiver.accept(
+            batch.get(i), intervals.predictionIntervals(mean, pasts.get(i), blend.margins()));
+      }
+    }
   }
 
   /**

@@ -6,10 +6,15 @@ import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.forecast.ForecastBlend;
+import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Caveat;
+import io.trainyard.data.extension.forecast.EndedSeries;
 import io.trainyard.data.extension.forecast.ForecastData;
 import io.trainyard.data.extension.forecast.NewerHistory;
 import io.trainyard.data.extension.forecast.Series;
@@ -27,7 +32,10 @@ import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.novelty.NoveltyFeatures;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -80,9 +88,45 @@ public record ForecastKind(ForecastPreparation forecast)
     return Optional.of(this);
   }
 
+  /** Runs the backtests, and fits the ensemble weights and the prediction intervals to them. */
   @Override
   public Assessed assess(InferenceModel inference, Runnable cancelCheck) throws IOException {
-    return new ForecastAssessor(forecast).assess(inference, cancelCheck);
+    List<Series> all = forecast.history().stream().map(Series::of).toList();
+    ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inference);
+    List<Backtest> backtests = new Backtester(forecast, ensemble, cancelCheck).run(all);
+    Map<String, Double> weights = EnsembleWeights.of(ensemble, backtests, Long.MAX_VALUE);
+    ConformalIntervals intervals = new ConformalIntervals(forecast);
+    Shock shock = Shock.among(intervals.meanResidualByOrigin(backtests)).orElse(null);
+    ForecastBlend blend = blend(weights, shock == null ? backtests : shock.removedFrom(backtests));
+    ForecastPreparation blended = forecast.withBlend(blend);
+    ForecastCharts charts = new ForecastCharts(blended, blend.margins(), backtests);
+    HorizonTotals horizonTotals = new HorizonTotals(blended);
+    List<ForecastChart> drawn = new ArrayList<>();
+    Map<List<String>, PredictedNumber> totals = new HashMap<>();
+    new ForecastEnsemble(blended, ensemble.byName())
+        .predict(
+            charts.shown(EndedSeries.current(all, forecast)),
+            (series, steps) -> {
+              drawn.add(charts.of(series, steps));
+              totals.put(series.id(), horizonTotals.of(series, steps).number());
+            });
+    BacktestMetrics metrics = new BacktestMetrics(blended, backtests);
+    return new Assessed(
+        blended,
+        Assessment.ofForecast(
+                metrics.estimate(),
+                new ForecastFindings(blended, all, metrics).of(shock),
+                metrics.members(weights),
+                drawn,
+                metrics.series(horizonTotals.areMeaningful() ? totals : Map.of()))
+            .withCaveat(intervals.mostlyPaused(backtests) ? Caveat.AFTER_PAUSE : null),
+        metrics.errors());
+  }
+
+  private ForecastBlend blend(Map<String, Double> weights, List<Backtest> withoutShock) {
+    List<Double> margins = new ConformalIntervals(forecast).fitMargins(withoutShock);
+    return new ForecastBlend(
+        weights, margins, new HorizonTotals(forecast).fitWidthFraction(withoutShock, margins));
   }
 
   @Override
@@ -99,7 +143,7 @@ public record ForecastKind(ForecastPreparation forecast)
             ? withTimes(forecast.source().idColumns(), "from", "to")
             : new ForecastData(forecast).columns(),
         history.notes());
-    new ForecastPredictor(forecast, ForecastEnsemble.of(forecast, inference))
+    ForecastEnsemble.of(forecast, inference)
         .predict(history.series(), (series, steps) -> emit(series, steps, totals, sink));
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TemperatureFitterTest {
+class TemperatureScalingTest {
 
   private final Random random = new Random(5);
 
@@ -32,7 +32,7 @@ class TemperatureFitterTest {
     List<HeldOutPrediction> answers =
         Stream.generate(() -> answer(distortion)).limit(4000).toList();
 
-    assertThat(TemperatureFitter.fit(answers) * distortion).isCloseTo(1, within(0.1));
+    assertThat(TemperatureScaling.fit(answers) * distortion).isCloseTo(1, within(0.1));
   }
 
   @ParameterizedTest
@@ -41,7 +41,7 @@ class TemperatureFitterTest {
     float[] answer = {sure, 1 - sure};
 
     double fitted =
-        TemperatureFitter.fit(
+        TemperatureScaling.fit(
             Collections.nCopies(18, HeldOutPrediction.of(Split.TEST, 0, new double[] {0}, answer)));
 
     assertThat(TemperatureScaling.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
@@ -53,7 +53,7 @@ class TemperatureFitterTest {
     EnsemblePredictions answers =
         new EnsemblePredictions(List.of(List.of(first, first, first, new float[] {0.1f, 0.9f})));
 
-    double fitted = TemperatureFitter.fitEnsemble(1, answers);
+    double fitted = TemperatureScaling.fitEnsemble(1, answers);
 
     assertThat(answers.means().get(0)[0]).isCloseTo(0.7f, within(1e-6f));
     assertThat(TemperatureScaling.apply(answers.means().get(0), fitted)[0])
@@ -63,7 +63,7 @@ class TemperatureFitterTest {
   @Test
   void certainMistakesGiveTheHighestTemperature() {
     double fitted =
-        TemperatureFitter.fit(
+        TemperatureScaling.fit(
             List.of(HeldOutPrediction.of(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
 
     assertThat(fitted)
