@@ -14,6 +14,7 @@ import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.http.WebServerStartException;
+import io.trainyard.node.time.ExecutorShutdown;
 import io.trainyard.store.NativeLibraries;
 import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
@@ -144,12 +145,7 @@ public final class Main {
   private static void closeAll(NodeResources nodeResources) {
     Thread closing = DaemonThreads.unstarted("closing", nodeResources::close);
     closing.start();
-    try {
-      closing.join(CLOSE_TIMEOUT.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    if (closing.isAlive()) {
+    if (!ExecutorShutdown.await(closing, CLOSE_TIMEOUT)) {
       LOG.warn(
           "some resources did not close within {} s; ending the process",
           CLOSE_TIMEOUT.toSeconds());

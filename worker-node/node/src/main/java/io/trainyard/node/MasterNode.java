@@ -1,5 +1,7 @@
 package io.trainyard.node;
 
+import static io.trainyard.node.time.CoalescingTask.repeat;
+
 import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.script.ScriptLimits;
@@ -60,7 +62,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
 /** Creates and connects the parts of a master. */
 final class MasterNode {
@@ -101,8 +102,10 @@ final class MasterNode {
     // The monitor needs the workers, which need the datasets.
     CompletableFuture<Actions> actions = new CompletableFuture<>();
     StorageLimit storage =
-        stores.storageLimit(
+        new StorageLimit(
             new People(tokens),
+            stores.catalog()::list,
+            shared.journal()::registry,
             (code, person, subject) -> actions.join().record(code, person, subject));
     DatasetsService datasets = stores.datasets(storage);
     shared.startJournal();
@@ -183,7 +186,7 @@ final class MasterNode {
             workers,
             stores.auditor(runs),
             stores.recovery(datasets),
-            stores.transfers(datasets, history, version),
+            new MasterTransfers(shared, history, stores.catalog(), datasets, version),
             new TokenService(tokens),
             new Permissions(storage, datasets, datasets.uploads()),
             monitor,
@@ -203,11 +206,8 @@ final class MasterNode {
 
   private ScriptTracker startScripts(ScriptTelemetry telemetry) {
     ScriptTracker scripts = new ScriptTracker(shared.journal(), telemetry, shared.clock());
-    long seconds = ScriptLimits.HEARTBEAT.toSeconds();
-    var unused =
-        nodeResources
-            .scheduler("script checks")
-            .scheduleWithFixedDelay(scripts::check, seconds, seconds, TimeUnit.SECONDS);
+    Duration pause = ScriptLimits.HEARTBEAT;
+    repeat(nodeResources.scheduler("script checks"), pause, pause, scripts::check);
     return scripts;
   }
 
@@ -304,20 +304,13 @@ final class MasterNode {
               monitor.onHeartbeat(heartbeat, at);
             });
     nodeResources.closeLater("heartbeats", heartbeats).start();
-    repeat(TICK_INTERVAL, TICK_INTERVAL, tickTask);
+    repeat(masterThread, TICK_INTERVAL, TICK_INTERVAL, tickTask::runNow);
     repeat(
+        masterThread,
         FIRST_WORKER_START_DELAY,
         WORKER_START_INTERVAL,
-        new CoalescingTask(masterThread, this::saveWorkerStart));
-  }
-
-  private void saveWorkerStart() {
-    var unused = shared.journal().saveWorkerStart();
-  }
-
-  private void repeat(Duration first, Duration pause, CoalescingTask task) {
-    var unused =
-        masterThread.scheduleWithFixedDelay(
-            task::runNow, first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+        () -> {
+          var unused = shared.journal().saveWorkerStart();
+        });
   }
 }

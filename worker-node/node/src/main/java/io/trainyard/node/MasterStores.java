@@ -12,12 +12,13 @@ import io.trainyard.node.audit.Auditor;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetsService;
+import io.trainyard.node.dataset.FreeDiskCheck;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.dataset.stored.StoredItems;
 import io.trainyard.node.dataset.stored.VersionChain;
-import io.trainyard.node.dataset.upload.StagingConfig;
+import io.trainyard.node.dataset.stored.VersionChains;
 import io.trainyard.node.history.CompleteHistories;
 import io.trainyard.node.history.HistorySink;
 import io.trainyard.node.history.SampledMetrics;
@@ -45,13 +46,12 @@ import io.trainyard.node.recovery.RecordedDeletions;
 import io.trainyard.node.recovery.RecoveryService;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.Recovery;
-import io.trainyard.node.team.Actions;
 import io.trainyard.node.team.People;
 import io.trainyard.node.team.RememberedTokens;
 import io.trainyard.node.team.StorageLimit;
 import io.trainyard.node.team.TokenRows;
+import io.trainyard.node.time.CoalescingTask;
 import io.trainyard.node.weights.WeightsBlobs;
 import io.trainyard.store.blob.BlobGarbageCollector;
 import io.trainyard.store.blob.BlobRetention;
@@ -69,7 +69,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -130,11 +129,7 @@ final class MasterStores {
             runHistory::remove);
     TelemetryArchiver archiver =
         new TelemetryArchiver(
-            shared.log(),
-            sink,
-            (runId, attempt, offset) -> states.counting(runId).log(attempt, offset),
-            this::isRemoved,
-            shared.meters());
+            shared.log(), sink, states::counting, this::isRemoved, shared.meters());
     nodeResources.closeLater("history", archiver).start();
     return archiver;
   }
@@ -170,9 +165,7 @@ final class MasterStores {
         new TokenRows(
             new RememberedTokens(shared.stores().tokens(), config.home()), shared.clock());
     ScheduledExecutorService thread = nodeResources.scheduler("tokens");
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> refresh(tokens), 0, TokenRows.REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    CoalescingTask.repeat(thread, Duration.ZERO, TokenRows.REFRESH_INTERVAL, () -> refresh(tokens));
     return tokens;
   }
 
@@ -255,12 +248,8 @@ final class MasterStores {
         System::nanoTime);
   }
 
-  ClusterImportExport transfers(DatasetsService datasets, MasterHistory history, String version) {
-    return new MasterTransfers(shared, history, catalog, datasets, version);
-  }
-
-  StorageLimit storageLimit(People people, Actions actions) {
-    return new StorageLimit(people, catalog::list, shared.journal()::registry, actions);
+  DatasetCatalog catalog() {
+    return catalog;
   }
 
   DatasetsService datasets(StorageLimit limit) {
@@ -275,15 +264,14 @@ final class MasterStores {
             downloader),
         SyntheticDigitDataset.likeMnist(),
         this::usersOf,
-        StagingConfig.of(config.dataDir().resolve("staging"), StagingConfig.DEFAULT_MIN_FREE_BYTES),
+        FreeDiskCheck.of(config.dataDir().resolve("staging"), FreeDiskCheck.DEFAULT_MIN_FREE_BYTES),
         limit::checkRoomFor,
         shared.clock());
   }
 
   /** Returns empty if the dataset with this id is no longer stored. */
   Optional<VersionChain> versions(String id) {
-    return VersionChain.find(
-        id, catalog::manifest, blob -> Checksums.toArray(shared.cache().read(blob).raw()));
+    return VersionChain.find(id, catalog::manifest, shared.cache()::bytes);
   }
 
   /** Lists the unfinished runs and searches. A queued run may know only the dataset's name. */
@@ -310,9 +298,7 @@ final class MasterStores {
   }
 
   private static boolean isNamedBy(DatasetView dataset, String requested) {
-    return dataset.hasName(requested)
-        || dataset.allNames().stream()
-            .anyMatch(name -> requested.equals(name + "@" + dataset.versionNumber()))
+    return new VersionChains(List.of(dataset)).find(requested).isPresent()
         || dataset.id().startsWith(requested);
   }
 

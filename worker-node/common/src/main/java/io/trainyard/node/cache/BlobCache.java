@@ -3,6 +3,7 @@ package io.trainyard.node.cache;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.metrics.MetricNames;
@@ -13,6 +14,7 @@ import io.trainyard.store.blob.EncodedBlob;
 import io.trainyard.store.cache.ChunkCache;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +82,11 @@ public final class BlobCache {
    */
   public CachedBlob readInto(String id, IntFunction<byte[]> arrays) {
     return fetch(id, arrays);
+  }
+
+  /** Like {@link #read}, for callers that need only the bytes. They must not be modified. */
+  public byte[] bytes(String id) {
+    return Checksums.toArray(read(id).raw());
   }
 
   private static CachedBlob join(CompletableFuture<CachedBlob> pending) {
@@ -168,5 +175,32 @@ public final class BlobCache {
     } finally {
       decoding.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
     }
+  }
+
+  /** Loads chunks into Redis, one at a time, so as not to slow down the reads of workers. */
+  public WarmAnswer warm(String name, List<String> chunks) {
+    long start = System.nanoTime();
+    long bytes = 0;
+    int hits = 0;
+    int missing = 0;
+    for (String chunk : chunks) {
+      CachedBlob blob = read(chunk);
+      bytes += blob.storedBytes();
+      hits += blob.hit() ? 1 : 0;
+      missing += inRedis(blob) ? 0 : 1;
+    }
+    if (missing > 0) {
+      throw new TrainyardException(
+          ErrorCode.REDIS_UNAVAILABLE,
+          "Redis did not store %d of %d chunks. Is it up? See /health."
+              .formatted(missing, chunks.size()));
+    }
+    double seconds = (System.nanoTime() - start) / 1e9;
+    return new WarmAnswer(
+        "warmed", name, chunks.size(), bytes, hits, chunks.size() - hits, seconds);
+  }
+
+  private static boolean inRedis(CachedBlob blob) {
+    return blob.inRedis().completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
   }
 }

@@ -12,11 +12,10 @@ import java.util.Optional;
  * The threads that a run can get, each figure at least 1. They serve only to estimate times: a
  * model must not depend on them.
  *
- * @param all the threads of all computers
  * @param free the threads that a run would get if it started now
  * @param ofOneComputer of an average computer, because any worker may take a run
  */
-public record ClusterThreads(int all, int free, int ofOneComputer) {
+public record ClusterThreads(int free, int ofOneComputer) {
 
   public static ClusterThreads of(List<Heartbeat.OfWorker> workers) {
     Collection<List<Heartbeat.OfWorker>> groups =
@@ -24,7 +23,7 @@ public record ClusterThreads(int all, int free, int ofOneComputer) {
     int all = groups.stream().mapToInt(sharers -> limit(sharers.get(0))).sum();
     int free = groups.stream().mapToInt(ClusterThreads::freeShare).sum();
     int average = groups.isEmpty() ? 1 : all / groups.size();
-    return new ClusterThreads(Math.max(1, all), Math.max(1, free), average);
+    return new ClusterThreads(Math.max(1, free), average);
   }
 
   /**
@@ -38,7 +37,7 @@ public record ClusterThreads(int all, int free, int ofOneComputer) {
         .orElse("worker " + worker.owner().workerId());
   }
 
-  static int limit(Heartbeat.OfWorker worker) {
+  public static int limit(Heartbeat.OfWorker worker) {
     return Optional.ofNullable(worker.computer()).map(Computer::threads).orElse(1);
   }
 

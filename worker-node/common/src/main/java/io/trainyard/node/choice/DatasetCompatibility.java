@@ -91,9 +91,8 @@ public final class DatasetCompatibility {
           case SERIES -> ReasonCode.ENCODER_NEEDS_SERIES;
         };
     List<String> fitting = Stream.of(Encoder.values()).filter(fits).map(Encoder::key).toList();
-    throw TrainyardException.ofField(
-        ErrorCode.INVALID_HYPERPARAMETER,
-        HyperparameterCatalog.ENCODER.key(),
+    throw invalid(
+        HyperparameterCatalog.ENCODER,
         CodedReason.of(code, encoder.key()),
         fitting.isEmpty() ? "Train without an encoder" : "Use " + Words.all(fitting, "or"));
   }
@@ -153,5 +152,11 @@ public final class DatasetCompatibility {
           Problem.of(e.code(), e.problem().detail() + " " + hint.get()).withReason(e.codedReason()),
           e);
     }
+  }
+
+  static TrainyardException invalid(
+      HyperparameterDefinition<?> setting, CodedReason why, Object... details) {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_HYPERPARAMETER, setting.key(), why, details);
   }
 }

@@ -4,10 +4,10 @@ import static io.trainyard.contract.run.HyperparameterCatalog.BATCH_SIZE;
 import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
+import static io.trainyard.node.choice.DatasetCompatibility.invalid;
 
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.Tiles;
@@ -119,9 +119,8 @@ record DetectorRecipes(TrainingData data, GivenSettings given) {
     }
     long bytes = bytesOf(settings);
     if (bytes > DetectorMemory.MAX_BYTES) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_HYPERPARAMETER,
-          RESOLUTION.key(),
+      throw invalid(
+          RESOLUTION,
           CodedReason.of(
               ReasonCode.TILES_TOO_LARGE,
               bytes / 1_000_000 + 1,

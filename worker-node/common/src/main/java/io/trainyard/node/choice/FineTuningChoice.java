@@ -1,5 +1,7 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.node.choice.DatasetCompatibility.invalid;
+
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -91,10 +93,13 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
       throw withoutEncoder();
     }
     if (data.view().items() > MAX_ITEMS) {
-      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_MANY_ITEMS, MAX_ITEMS));
+      throw invalid(
+          HyperparameterCatalog.FINE_TUNE,
+          CodedReason.of(ReasonCode.FINE_TUNING_TOO_MANY_ITEMS, MAX_ITEMS));
     }
     if (!canCompare(data)) {
-      throw refusal(
+      throw invalid(
+          HyperparameterCatalog.FINE_TUNE,
           CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedComparison.MIN_ITEMS));
     }
     for (HyperparameterDefinition<?> setting : EXCLUDED) {
@@ -104,9 +109,8 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
       }
     }
     if (spec.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, spec.model()).equals("muon")) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_HYPERPARAMETER,
-          HyperparameterCatalog.OPTIMIZER.key(),
+      throw invalid(
+          HyperparameterCatalog.OPTIMIZER,
           CodedReason.of(ReasonCode.SETTING_NOT_WITH_FINE_TUNING, "muon"));
     }
   }
@@ -120,13 +124,9 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
         ErrorCode.INVALID_HYPERPARAMETER, HyperparameterCatalog.FINE_TUNE.key(), why);
   }
 
-  private static TrainyardException refusal(CodedReason why) {
-    return TrainyardException.ofField(
-        ErrorCode.INVALID_HYPERPARAMETER, HyperparameterCatalog.FINE_TUNE.key(), why);
-  }
-
   static TrainyardException withoutEncoder() {
-    return refusal(
+    return invalid(
+        HyperparameterCatalog.FINE_TUNE,
         CodedReason.of(
             ReasonCode.FINE_TUNING_NEEDS_ENCODER,
             encoders().map(Encoder::key).collect(Collectors.joining(", "))));

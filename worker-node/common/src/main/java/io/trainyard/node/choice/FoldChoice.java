@@ -1,11 +1,11 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.node.choice.DatasetCompatibility.invalid;
+
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -90,17 +90,12 @@ public record FoldChoice(TrainingData data) {
       return;
     }
     if (data.kind().folds() == ModelKind.Folds.NEVER) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_HYPERPARAMETER,
-          HyperparameterCatalog.FOLDS.key(),
-          CodedReason.of(ReasonCode.FORECAST_WITHOUT_FOLDS));
+      throw invalid(HyperparameterCatalog.FOLDS, CodedReason.of(ReasonCode.FORECAST_WITHOUT_FOLDS));
     }
     long groups = data.manifest().maxFolds();
     if (folds > groups) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_HYPERPARAMETER,
-          HyperparameterCatalog.FOLDS.key(),
-          CodedReason.of(ReasonCode.FOLDS_NEED_ITEMS, groups));
+      throw invalid(
+          HyperparameterCatalog.FOLDS, CodedReason.of(ReasonCode.FOLDS_NEED_ITEMS, groups));
     }
     FoldTrainer.checkFits(data.layout(spec.model(), spec.hyperparameters()), folds);
   }

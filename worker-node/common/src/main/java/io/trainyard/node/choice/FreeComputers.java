@@ -25,12 +25,13 @@ public record FreeComputers(List<Integer> threads, double linkMegabits) {
             .filter(sharers -> sharers.stream().allMatch(FreeComputers::isIdle))
             .map(sharers -> sharers.get(0))
             .sorted(
-                comparing(FreeComputers::hasJoined).thenComparing(w -> -ClusterThreads.limit(w)))
+                comparing((Heartbeat.OfWorker w) -> JoinedWorkers.include(w))
+                    .thenComparing(w -> -ClusterThreads.limit(w)))
             .map(ClusterThreads::limit)
             .toList();
     OptionalDouble link =
         workers.stream()
-            .filter(FreeComputers::hasJoined)
+            .filter(JoinedWorkers::include)
             .map(worker -> Optional.ofNullable(worker.computer()).map(Computer::work))
             .flatMap(work -> work.map(Computer.Work::linkMegabits).stream())
             .mapToDouble(Double::doubleValue)
@@ -40,10 +41,5 @@ public record FreeComputers(List<Integer> threads, double linkMegabits) {
 
   private static boolean isIdle(Heartbeat.OfWorker worker) {
     return worker.runs().isEmpty() && worker.freeSlots() > 0 && worker.helpedRunId() == null;
-  }
-
-  private static boolean hasJoined(Heartbeat.OfWorker worker) {
-    Computer computer = worker.computer();
-    return computer != null && JoinedWorkers.include(worker.owner().workerId(), computer.name());
   }
 }

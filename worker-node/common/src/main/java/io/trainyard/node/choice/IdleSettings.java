@@ -25,12 +25,22 @@ import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Finds the given settings that are allowed, but cannot have an effect in a run, or can harm it.
  */
 public record IdleSettings(TrainingSpec run, Collection<String> given, TrainingData data) {
+
+  /**
+   * The workers drift apart most while the network changes quickly, and a short run has no time to
+   * catch up. infra/benchmarks/README.md has the measurements.
+   */
+  private static final int MIN_ITERATIONS_PER_WORKER = 100;
+
+  private static final int HARMLESS_WORKERS = 2;
+
   /** The run must have passed {@link DatasetCompatibility}. */
   public List<CodedReason> warnings() {
     NetworkLayout layout = data.layout(run.model(), run.hyperparameters());
@@ -38,9 +48,7 @@ public record IdleSettings(TrainingSpec run, Collection<String> given, TrainingD
         Stream.of(SettingNote.values())
             .filter(note -> applies(note, layout))
             .map(SettingNote::reason);
-    return Stream.of(ofTime(), idle, FixedWorkersWarning.of(run, data).stream())
-        .flatMap(notes -> notes)
-        .toList();
+    return Stream.of(ofTime(), idle, ofFixedWorkers().stream()).flatMap(notes -> notes).toList();
   }
 
   private Stream<CodedReason> ofTime() {
@@ -114,5 +122,25 @@ public record IdleSettings(TrainingSpec run, Collection<String> given, TrainingD
 
   private <T> T value(HyperparameterDefinition<T> setting) {
     return run.hyperparameters().get(setting, run.model());
+  }
+
+  /** Warns about a value of {@code --workers} with which a run can lose accuracy. */
+  private Optional<CodedReason> ofFixedWorkers() {
+    Hyperparameters settings = run.hyperparameters();
+    Integer workers = run.workers();
+    // Folds are divided among the workers, and give the same model on any number of them.
+    if (workers == null || settings.folds() > 1) {
+      return Optional.empty();
+    }
+    if (LayerSettings.lacksScaledRounds(settings.additional(), workers)) {
+      return Optional.of(SettingNote.UNSCALED_ROUNDS.reason());
+    }
+    long trainingItems = data.view().trainingItems();
+    long batches = (trainingItems + settings.batchSize() - 1) / settings.batchSize();
+    long most = Math.max(HARMLESS_WORKERS, batches * settings.epochs() / MIN_ITERATIONS_PER_WORKER);
+    int training = WorkerLimit.of(workers, data.sizedJob(run.model(), settings)).max();
+    return training > most
+        ? Optional.of(SettingNote.MANY_WORKERS.reason(training, most))
+        : Optional.empty();
   }
 }

@@ -49,7 +49,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
         recipe && advice.approach() != ModelAdvice.Approach.TABULAR_RECIPE
             ? forSetting(ModelType.MLP, HyperparameterCatalog.RECIPE.key(), given)
             : follow(advice, given);
-    return new ForecasterChoice(data, cluster).addTo(network, advice.forecaster(), given);
+    return addForecaster(network, advice.forecaster(), given);
   }
 
   private Recommendation detector(CodedReason why, GivenSettings given) {
@@ -163,5 +163,29 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
     return seconds <= 100
         ? CodedReason.of(ReasonCode.ENCODING_SECONDS, items, 5 * (int) Math.ceil(seconds / 5))
         : CodedReason.of(ReasonCode.ENCODING_MINUTES, items, (int) Math.round(seconds / 60));
+  }
+
+  /** Decides whether a pretrained model forecasts beside the network, which stays as it is. */
+  private Recommendation addForecaster(
+      Recommendation chosen, Optional<Encoder> advised, GivenSettings given) {
+    Optional<Encoder> wanted = given.encoder().filter(Encoder::forecasts);
+    if (wanted.isPresent()) {
+      DatasetCompatibility.checkEncoder(wanted.get(), data::fits);
+      return withForecaster(chosen, wanted.get(), ReasonCode.FORECASTER_GIVEN);
+    }
+    if (advised.isEmpty() || chosen.model() != ModelType.MLP || given.wantsNoForecaster()) {
+      return chosen;
+    }
+    Encoder best = advised.get();
+    return cluster
+        .whyUnavailable(best)
+        .map(why -> chosen.because(CodedReason.of(ReasonCode.FORECASTER_MISSING, best.key(), why)))
+        .orElseGet(() -> withForecaster(chosen, best, ReasonCode.FORECASTER_CHOSEN));
+  }
+
+  private static Recommendation withForecaster(
+      Recommendation chosen, Encoder encoder, ReasonCode why) {
+    return FoldChoice.with(
+        chosen, HyperparameterCatalog.ENCODER, encoder.key(), CodedReason.of(why, encoder.key()));
   }
 }

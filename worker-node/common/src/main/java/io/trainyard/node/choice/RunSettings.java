@@ -1,8 +1,9 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.node.choice.DatasetCompatibility.invalid;
+
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
@@ -65,10 +66,7 @@ public record RunSettings(ClusterResources cluster) {
       GivenSettings given,
       @Nullable TrainingData data) {
     if (given.hasTimeBudget() && given.ofTrials()) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_HYPERPARAMETER,
-          HyperparameterCatalog.TIME.key(),
-          CodedReason.of(ReasonCode.SEARCH_WITHOUT_TIME));
+      throw invalid(HyperparameterCatalog.TIME, CodedReason.of(ReasonCode.SEARCH_WITHOUT_TIME));
     } else if (given.hasTimeBudget() && data != null) {
       return withTimeBudget(model, request, data);
     }

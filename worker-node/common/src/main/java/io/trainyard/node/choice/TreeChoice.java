@@ -1,9 +1,9 @@
 package io.trainyard.node.choice;
 
+import static io.trainyard.node.choice.DatasetCompatibility.invalid;
+
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -39,9 +39,8 @@ record TreeChoice(TrainingData data) {
   /** Throws INVALID_HYPERPARAMETER if the dataset cannot have the run's trees. */
   void check(TrainingSpec spec) {
     if (spec.hyperparameters().trees() && !fit(spec.hyperparameters())) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_HYPERPARAMETER,
-          HyperparameterCatalog.TREES.key(),
+      throw invalid(
+          HyperparameterCatalog.TREES,
           CodedReason.of(ReasonCode.TREES_NEED_TABLE, MAX_COLUMNS, MAX_CLASSES));
     }
   }

@@ -6,15 +6,16 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.charset.StandardCharsets;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Loads a node's settings from, in order of precedence, the command line, the environment, a file,
@@ -57,7 +58,7 @@ public final class ConfigLoader {
                 new PropertiesConfigSource(fromEnvironment, "environment", ENVIRONMENT_RANK),
                 new PropertiesConfigSource(fromFlags, "flags", FLAG_RANK));
     NodeConfig config = map(builder, merged);
-    InsecureConfigCheck.check(config);
+    checkSecure(config);
     return config;
   }
 
@@ -107,15 +108,20 @@ public final class ConfigLoader {
   }
 
   private static Map<String, String> readFile(Path file) {
-    Properties read = new Properties();
-    try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-      read.load(reader);
+    try {
+      return readProperties(file);
     } catch (IOException | IllegalArgumentException e) {
       throw new ConfigException("Cannot read the file " + file + " (--config): " + e + ".", e);
     }
-    Map<String, String> settings = new LinkedHashMap<>();
-    read.stringPropertyNames().forEach(name -> settings.put(name, read.getProperty(name)));
-    return settings;
+  }
+
+  static Map<String, String> readProperties(Path file) throws IOException {
+    Properties read = new Properties();
+    try (Reader reader = Files.newBufferedReader(file)) {
+      read.load(reader);
+    }
+    return read.stringPropertyNames().stream()
+        .collect(Collectors.toMap(name -> name, read::getProperty));
   }
 
   /** Defaults that depend on other settings. {@link NodeConfig} contains the constant ones. */
@@ -159,5 +165,32 @@ public final class ConfigLoader {
     return problem
         .replaceFirst("(?s)^.*whilst being converted ", "")
         .replaceFirst("(?s)^.*SRCFG\\d+: ", "");
+  }
+
+  /** Rejects combinations of settings that are not secure. */
+  private static void checkSecure(NodeConfig config) {
+    boolean loopback = isLoopback(config.http().host());
+    if (!loopback && config.http().exposure() != Exposure.CONTAINER) {
+      throw new ConfigException(
+          "trainyard.http.host is "
+              + config.http().host()
+              + ", which other machines can reach. A node must listen on a loopback address such as"
+              + " 127.0.0.1, because it does not support TLS; put a TLS proxy in front of it.");
+    }
+    boolean open = config.auth() == AuthMode.NONE;
+    if (open && (!loopback || config.http().exposure() != Exposure.LOOPBACK)) {
+      throw new ConfigException(
+          "trainyard.auth can be none only if trainyard.http.host is a loopback address and"
+              + " trainyard.http.exposure is loopback.");
+    }
+  }
+
+  private static boolean isLoopback(String host) {
+    try {
+      return InetAddress.getByName(host).isLoopbackAddress();
+    } catch (UnknownHostException e) {
+      throw new ConfigException(
+          "trainyard.http.host is " + host + ", which is not an address of this machine.", e);
+    }
   }
 }

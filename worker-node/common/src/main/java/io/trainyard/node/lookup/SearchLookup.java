@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds searches by what users call them. */
 public final class SearchLookup {
-  /** Shorter prefixes would soon be ambiguous. */
-  private static final int MIN_PREFIX_LENGTH = 4;
 
   private SearchLookup() {}
 
@@ -38,7 +36,10 @@ public final class SearchLookup {
     String shown = Words.printable(reference);
     List<Search> matches =
         all.stream()
-            .filter(s -> reference.length() >= MIN_PREFIX_LENGTH && s.id().startsWith(reference))
+            .filter(
+                s ->
+                    reference.length() >= ModelResolver.MIN_PREFIX_LENGTH
+                        && s.id().startsWith(reference))
             .toList();
     if (matches.size() > 1) {
       throw new TrainyardException(

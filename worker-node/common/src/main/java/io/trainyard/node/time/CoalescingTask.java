@@ -1,7 +1,10 @@
 package io.trainyard.node.time;
 
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +50,14 @@ public final class CoalescingTask {
   public void runNow() {
     scheduled.set(false);
     runLogged(task);
+  }
+
+  /** Runs a task repeatedly with a pause between runs. An exception does not end the repetition. */
+  public static void repeat(
+      ScheduledExecutorService thread, Duration first, Duration pause, Runnable task) {
+    var unused =
+        thread.scheduleWithFixedDelay(
+            () -> runLogged(task), first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private static void runLogged(Runnable task) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Ends the threads of executors within a time limit. */
+/** Waits for threads to end, with a time limit. */
 public final class ExecutorShutdown {
   private ExecutorShutdown() {}
 
@@ -24,5 +24,15 @@ public final class ExecutorShutdown {
     if (!await(threads, limit)) {
       threads.shutdownNow();
     }
+  }
+
+  /** Waits for a thread that was told to end. Returns false if it is still running. */
+  public static boolean await(Thread thread, Duration limit) {
+    try {
+      thread.join(limit.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return !thread.isAlive();
   }
 }

@@ -16,8 +16,7 @@ class ClusterThreadsTest {
 
   @Test
   void theWorkersOfAComputerShareItsThreads() {
-    assertThat(of(worker("a", LAB, 1), worker("b", LAB, 1)))
-        .isEqualTo(new ClusterThreads(12, 12, 12));
+    assertThat(of(worker("a", LAB, 1), worker("b", LAB, 1))).isEqualTo(new ClusterThreads(12, 12));
     assertThat(of(worker("a", LAB, 0), worker("b", LAB, 1)).free()).isEqualTo(6);
     assertThat(of(worker("a", LAB, 0), worker("b", LAB, 0)).free()).isEqualTo(1);
   }
@@ -25,12 +24,12 @@ class ClusterThreadsTest {
   @Test
   void aWorkerThatStatesNoLimitHasOneThread() {
     assertThat(of(worker("a", LAB, 1), worker("b", UNMEASURED, 1), worker("c", UNMEASURED, 0)))
-        .isEqualTo(new ClusterThreads(14, 13, 4));
+        .isEqualTo(new ClusterThreads(13, 4));
   }
 
   @Test
   void aClusterWithoutWorkersCountsAsOneThread() {
-    assertThat(of()).isEqualTo(new ClusterThreads(1, 1, 1));
+    assertThat(of()).isEqualTo(new ClusterThreads(1, 1));
   }
 
   @Test

@@ -17,7 +17,7 @@ public final class FakeResources implements ClusterResources {
   public FreeComputers free = FreeComputers.NONE;
   int workers = 2;
   double speed = 1;
-  ClusterThreads threads = new ClusterThreads(2, 2, 2);
+  ClusterThreads threads = new ClusterThreads(2, 2);
 
   public RunSettings settings() {
     return new RunSettings(this);

@@ -95,7 +95,7 @@ class TrainingTimeTest {
     cluster.workers = 4;
     assertThat(cluster.settings().defaults(photos).expected()).isEqualTo(of(photos));
 
-    cluster.threads = new ClusterThreads(16, 16, 16);
+    cluster.threads = new ClusterThreads(16, 16);
     ExpectedTimes many = Objects.requireNonNull(cluster.settings().defaults(photos).expected());
     assertThat(many.recommendedSeconds()).isLessThan(of(photos).recommendedSeconds() / 4);
   }

@@ -74,7 +74,7 @@ public final class Auditor implements Audits {
     JournalReplayAudit journal = new JournalReplayAudit(findings);
     sources.journal().replay(current.offset(), journal);
     RunRegistry replayed = journal.registry();
-    new RegistryComparison(current, replayed).report(findings);
+    journal.compareWith(current);
     List<WaitingRun> waiting = checkReasons(replayed, findings, longest);
     StoredBlobCheck blobs = new StoredBlobCheck(sources.verifier(), sources.currentRegistry());
     blobs.verify(replayed, findings);

@@ -84,7 +84,7 @@ public final class ChunkGarbageCollector {
   void collect(Collection<String> chunks) {
     Set<String> orphans = new LinkedHashSet<>(chunks);
     orphans.removeAll(catalog.referencedBlobs());
-    orphans.removeAll(new LostDatasets(catalog).chunks());
+    orphans.removeAll(catalog.chunksOfLostDatasets());
     for (String orphan : orphans) {
       blobs.remove(orphan);
       var unused = cache.evict(orphan);

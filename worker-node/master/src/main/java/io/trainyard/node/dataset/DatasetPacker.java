@@ -14,7 +14,6 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.dataset.stored.ItemMetadata;
 import io.trainyard.node.dataset.stored.NewDatasetItems;
-import io.trainyard.node.dataset.stored.StoredOrder;
 import io.trainyard.store.blob.BlobRecord;
 import java.io.IOException;
 import java.util.Collection;
@@ -80,11 +79,19 @@ public final class DatasetPacker {
   PackedDataset store(
       NewDatasetItems input, Collection<String> stored, StoreProgressListener progress)
       throws IOException {
-    ParallelChunkWriter writer = new ParallelChunkWriter(store);
-    try (writer) {
-      return store(input, writer, progress);
-    } finally {
-      stored.addAll(writer.storedIds());
+    try (var writer = new ParallelChunkWriter(store, stored)) {
+      IndexedItems items = input.training();
+      ChunkCodec codec =
+          ChunkCodec.of(items.itemShape(), items.format(), items.texts(), items.labelCodec());
+      SplitPacker packer =
+          new SplitPacker(codec, writer, packed -> progress.stored(packed, input.items()));
+      for (Split split : Split.values()) {
+        packer.add(input.sourceOf(split), input.indices(split));
+      }
+      StoredGroups groups = ItemMetadata.storeGroups(input, writer::add);
+      StoredOrigins origins = ItemMetadata.storeOrigins(input, writer::add);
+      List<BlobRecord> records = writer.awaitAll();
+      return new PackedDataset(manifest(input, packer.splits(records), groups, origins), records);
     }
   }
 
@@ -92,47 +99,25 @@ public final class DatasetPacker {
   PackedDataset copyChunks(
       ImportableDataset dataset, Collection<String> stored, StoreProgressListener progress)
       throws IOException {
-    ParallelChunkWriter writer = new ParallelChunkWriter(store);
     List<String> chunks = dataset.manifest().blobs().stream().distinct().toList();
-    try (writer) {
+    try (var writer = new ParallelChunkWriter(store, stored)) {
       for (String chunk : chunks) {
-        writer.add(dataset.chunks().read(chunk));
+        writer.add(dataset.chunks().apply(chunk));
         progress.stored(writer.count(), chunks.size());
       }
       return new PackedDataset(dataset.manifest(), writer.awaitAll());
-    } finally {
-      stored.addAll(writer.storedIds());
     }
-  }
-
-  private static PackedDataset store(
-      NewDatasetItems input, ParallelChunkWriter writer, StoreProgressListener progress)
-      throws IOException {
-    IndexedItems items = input.training();
-    StoredOrder order = new StoredOrder(input);
-    ChunkCodec codec =
-        ChunkCodec.of(items.itemShape(), items.format(), items.texts(), items.labelCodec());
-    SplitPacker packer =
-        new SplitPacker(codec, writer, packed -> progress.stored(packed, order.items()));
-    for (Split split : Split.values()) {
-      packer.add(order.source(split), order.indices(split));
-    }
-    StoredGroups groups = ItemMetadata.storeGroups(order, writer::add);
-    StoredOrigins origins = ItemMetadata.storeOrigins(order, writer::add);
-    List<BlobRecord> records = writer.awaitAll();
-    return new PackedDataset(manifest(input, packer.splits(records), groups, origins), records);
   }
 
   /** Returns what {@link #store} would give, but without chunks and origins. Stores nothing. */
   static PackedDataset plan(NewDatasetItems input) {
-    StoredOrder order = new StoredOrder(input);
     List<DatasetSplit> splits =
         Stream.of(Split.values())
-            .map(split -> new DatasetSplit(order.indices(split).count(), List.of()))
+            .map(split -> new DatasetSplit(input.indices(split).count(), List.of()))
             .toList();
     try {
       return new PackedDataset(
-          manifest(input, splits, ItemMetadata.storeGroups(order, blob -> {}), null), List.of());
+          manifest(input, splits, ItemMetadata.storeGroups(input, blob -> {}), null), List.of());
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be read.", e);
     }

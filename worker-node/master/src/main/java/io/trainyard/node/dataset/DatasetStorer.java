@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,12 +53,6 @@ final class DatasetStorer {
     this.collector = collector;
     this.disk = disk;
     this.datasetStoringProgress = datasetStoringProgress;
-  }
-
-  /** A source of a dataset; opened only if it is not stored yet. */
-  interface IngestSource {
-    /** Opens the source, passes its content to the ingest and closes it. */
-    PublishedDataset open(Ingest ingest) throws IOException;
   }
 
   /** Stores what one source contains. Used by one thread. */
@@ -102,9 +97,14 @@ final class DatasetStorer {
    *
    * @param person whose dataset it becomes; another person's is never found
    * @param content identifies the source
+   * @param source opens the source and passes its content to the ingest; called only if it is not
+   *     stored yet
    */
   PublishedDataset ingest(
-      @Nullable String person, String name, String content, IngestSource source) {
+      @Nullable String person,
+      String name,
+      String content,
+      IOFunction<Ingest, PublishedDataset> source) {
     String digest = person == null ? content : content + " of " + person;
     return sourceLocks.withLock(
         digest,
@@ -148,7 +148,10 @@ final class DatasetStorer {
   }
 
   private PublishedDataset ingestNew(
-      @Nullable String person, String name, String digest, IngestSource source) {
+      @Nullable String person,
+      String name,
+      String digest,
+      IOFunction<Ingest, PublishedDataset> source) {
     disk.check();
     Ingest ingest = new Ingest(person, name, digest);
     try (ingest.progress) {
@@ -159,9 +162,9 @@ final class DatasetStorer {
     }
   }
 
-  private PublishedDataset open(IngestSource source, Ingest ingest) {
+  private PublishedDataset open(IOFunction<Ingest, PublishedDataset> source, Ingest ingest) {
     try {
-      return source.open(ingest);
+      return source.apply(ingest);
     } catch (IOException e) {
       throw disk.unreadable(e);
     }

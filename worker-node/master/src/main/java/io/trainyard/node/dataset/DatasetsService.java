@@ -26,8 +26,6 @@ import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher.PublishedDataset;
 import io.trainyard.node.dataset.DatasetStorer.Ingest;
-import io.trainyard.node.dataset.DatasetStorer.IngestSource;
-import io.trainyard.node.dataset.loading.CacheWarmer;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.dataset.stored.DatasetDetails;
@@ -35,7 +33,6 @@ import io.trainyard.node.dataset.stored.DatasetName;
 import io.trainyard.node.dataset.stored.NewDatasetItems;
 import io.trainyard.node.dataset.stored.VersionChains;
 import io.trainyard.node.dataset.upload.StagedUploads;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.upload.StagingDirectories;
 import io.trainyard.node.dataset.upload.StagingDirectories.StagingDirectory;
 import io.trainyard.node.dataset.upload.UploadDigest;
@@ -47,7 +44,6 @@ import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.service.UploadedFile;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.table.DatasetTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +52,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The datasets of a master. Blocking; throws TrainyardExceptions. Safe for use by any thread. */
@@ -96,11 +93,11 @@ public final class DatasetsService implements Datasets {
       MnistFinder mnist,
       SyntheticDigitDataset synthetic,
       Function<String, List<String>> usage,
-      StagingConfig stagingConfig,
+      FreeDiskCheck disk,
       Consumer<DatasetView> storageLimit,
       Clock clock) {
     this.catalog = new DatasetCatalog(table, blobs);
-    this.disk = new FreeDiskCheck(stagingConfig);
+    this.disk = disk;
     this.table = table;
     this.blobs = blobs;
     this.collector = new ChunkGarbageCollector(catalog, blobs, cache);
@@ -112,7 +109,7 @@ public final class DatasetsService implements Datasets {
     this.mnist = mnist;
     this.synthetic = synthetic;
     this.usage = usage;
-    this.stagingDirectories = new StagingDirectories(disk, stagingConfig.folder());
+    this.stagingDirectories = new StagingDirectories(disk);
     this.uploadParser = new UploadParser(disk);
     this.uploads =
         new StagedUploads(
@@ -193,7 +190,10 @@ public final class DatasetsService implements Datasets {
   }
 
   private StoreAnswer ingest(
-      @Nullable String person, String name, String digest, IngestSource source) {
+      @Nullable String person,
+      String name,
+      String digest,
+      IOFunction<Ingest, PublishedDataset> source) {
     long start = System.nanoTime();
     return answer(ingestion.ingest(person, name, digest, source), name, start);
   }
@@ -319,8 +319,7 @@ public final class DatasetsService implements Datasets {
   public SampleList items(String ref, Split split, List<Long> positions, int pictureSide) {
     String id = catalog.find(ref).id();
     DatasetManifest manifest = catalog.manifest(id);
-    ItemLookup items =
-        new ItemLookup(manifest, split, blob -> Checksums.toArray(cache.read(blob).raw()));
+    ItemLookup items = new ItemLookup(manifest, split, cache::bytes);
     try {
       return SampleList.of(id, DataKinds.of(manifest).columns(), items.at(positions, pictureSide));
     } catch (IOException e) {
@@ -378,8 +377,7 @@ public final class DatasetsService implements Datasets {
   @Override
   public WarmAnswer warm(String ref) {
     DatasetView view = catalog.find(ref);
-    return new CacheWarmer(cache)
-        .warm(view.name(), ChunkGarbageCollector.chunkIds(catalog.manifest(view.id())));
+    return cache.warm(view.name(), ChunkGarbageCollector.chunkIds(catalog.manifest(view.id())));
   }
 
   @Override

@@ -4,31 +4,39 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.function.IOFunction;
 
-/** Rejects new data if the disk is nearly full. Safe for use by any thread. */
-public record FreeDiskCheck(StagingConfig config) {
+/**
+ * Rejects new data if the disk is nearly full. Safe for use by any thread.
+ *
+ * @param folder where uploads are unpacked
+ * @param minFreeBytes bytes that must stay free on its disk
+ * @param freeBytes measures the free space on the disk of an existing folder
+ */
+public record FreeDiskCheck(Path folder, long minFreeBytes, IOFunction<Path, Long> freeBytes) {
+
+  public static final long DEFAULT_MIN_FREE_BYTES = 2_000_000_000;
 
   /** Creates the folder if necessary; throws INSUFFICIENT_STORAGE if too little space is free. */
   public void check() {
-    check(config.minFreeBytes(), ReasonCode.DISK_FULL);
+    check(minFreeBytes, ReasonCode.DISK_FULL);
   }
 
   /** Throws INSUFFICIENT_STORAGE if these embeddings would leave too little space. */
   void checkRoomForEncoding(long bytes) {
     if (bytes > 0) {
-      check(config.minFreeBytes() + bytes, ReasonCode.DISK_FULL_FOR_ENCODING);
+      check(minFreeBytes + bytes, ReasonCode.DISK_FULL_FOR_ENCODING);
     }
   }
 
   private void check(long least, ReasonCode reason) {
-    Path folder = config.folder();
+
     try {
       Files.createDirectories(folder);
-      long free = config.freeSpace().freeBytes(folder);
+      long free = freeBytes.apply(folder);
       if (free < least) {
         throw TrainyardException.of(
             ErrorCode.INSUFFICIENT_STORAGE,
@@ -48,5 +56,10 @@ public record FreeDiskCheck(StagingConfig config) {
     check();
     return new TrainyardException(
         ErrorCode.INVALID_DATASET, "The files cannot be read: " + cause.getMessage(), cause);
+  }
+
+  public static FreeDiskCheck of(Path folder, long minFreeBytes) {
+    // FileStore needs a mount point, which does not exist after a chroot.
+    return new FreeDiskCheck(folder, minFreeBytes, of -> of.toFile().getUsableSpace());
   }
 }

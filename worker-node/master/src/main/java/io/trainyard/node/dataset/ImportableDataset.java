@@ -30,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,17 +39,16 @@ import org.jspecify.annotations.Nullable;
  * chunks, and so its id. Used by one thread.
  *
  * @param name its name in the other cluster
+ * @param chunks reads a chunk by its id, and checks that the id is its hash
  */
 public record ImportableDataset(
-    String id, String name, DatasetDetails details, DatasetManifest manifest, ChunkReader chunks) {
+    String id,
+    String name,
+    DatasetDetails details,
+    DatasetManifest manifest,
+    IOFunction<String, byte[]> chunks) {
   private static final int MAX_WARNINGS = 20;
   private static final int MAX_WARNING_LENGTH = 5000;
-
-  /** Reads chunks; the bytes match the hash that is the id. */
-  @FunctionalInterface
-  public interface ChunkReader {
-    byte[] read(String id) throws IOException;
-  }
 
   /**
    * Reads a whole dataset, one chunk at a time, and stores nothing.
@@ -56,8 +57,8 @@ public record ImportableDataset(
    * @throws TrainyardException INVALID_DATASET if the dataset is incomplete or does not match its
    *     description
    */
-  public static ImportableDataset verify(DatasetView view, byte[] manifest, ChunkReader chunks)
-      throws IOException {
+  public static ImportableDataset verify(
+      DatasetView view, byte[] manifest, IOFunction<String, byte[]> chunks) throws IOException {
     return verify(
         view.id(),
         view.name(),
@@ -68,7 +69,11 @@ public record ImportableDataset(
 
   /** Verifies a dataset without a description. The items of each class are counted anew. */
   public static ImportableDataset verify(
-      String expectedId, String name, DatasetDetails given, byte[] manifest, ChunkReader chunks)
+      String expectedId,
+      String name,
+      DatasetDetails given,
+      byte[] manifest,
+      IOFunction<String, byte[]> chunks)
       throws IOException {
     try {
       DatasetManifest read = Json.readStrict(manifest, DatasetManifest.class);
@@ -111,17 +116,10 @@ public record ImportableDataset(
     return text.length() <= MAX_WARNING_LENGTH ? Words.safe(text) : Words.printable(text);
   }
 
-  private static void checkNotes(DatasetManifest manifest, ChunkReader blobs) throws IOException {
+  private static void checkNotes(DatasetManifest manifest, IOFunction<String, byte[]> blobs)
+      throws IOException {
     try {
-      ItemMetadata.verify(
-          manifest,
-          id -> {
-            try {
-              return blobs.read(id);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
+      ItemMetadata.verify(manifest, id -> Uncheck.apply(blobs, id));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -151,7 +149,10 @@ public record ImportableDataset(
    * it: a small file may list one a million times.
    */
   private static long count(
-      DatasetSplit split, DatasetManifest manifest, ChunkReader chunks, long[] classItems)
+      DatasetSplit split,
+      DatasetManifest manifest,
+      IOFunction<String, byte[]> chunks,
+      long[] classItems)
       throws IOException {
     ChunkCodec codec = CachedChunkSource.codecOf(manifest);
     LabelType label = LabelType.of(manifest);
@@ -161,7 +162,7 @@ public record ImportableDataset(
     for (Map.Entry<String, Integer> entry : occurrences.entrySet()) {
       String id = entry.getKey();
       int times = entry.getValue();
-      Chunk chunk = codec.unpack(chunks.read(id));
+      Chunk chunk = codec.unpack(chunks.apply(id));
       boolean last = times == 1 && id.equals(split.chunks().get(split.chunks().size() - 1));
       // The position of an item follows from its number, so only the last chunk may have fewer
       // items.

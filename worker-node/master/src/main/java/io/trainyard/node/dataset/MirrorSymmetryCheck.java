@@ -11,7 +11,6 @@ import io.trainyard.data.item.augmentation.MirrorSymmetry;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
 import io.trainyard.node.dataset.stored.NewDatasetItems;
-import io.trainyard.node.dataset.stored.StoredOrder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -59,7 +58,7 @@ final class MirrorSymmetryCheck {
     IndexedItems items = upload.training();
     MirrorSymmetry symmetry = new MirrorSymmetry(items.itemShape());
     ByteBuffer picture = ByteBuffer.allocate(items.itemBytes());
-    LongStream order = new StoredOrder(upload).indices(Split.TRAINING);
+    LongStream order = upload.indices(Split.TRAINING);
     try {
       for (long index : order.limit(sampleSize(items.itemShape(), items.classes())).toArray()) {
         items.read(index, picture.clear());

@@ -5,12 +5,15 @@ import io.trainyard.system.file.Digests;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.IOUtils;
 
 /**
  * The four files of MNIST. Each is identified by the published MD5 of its unpacked bytes, as the
@@ -47,15 +50,8 @@ enum MnistFile {
   boolean matches(Path file) throws IOException {
     MessageDigest digest = Digests.of("MD5");
     try (InputStream in = unpacked(file)) {
-      byte[] buffer = new byte[BUFFER];
-      long total = 0;
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        digest.update(buffer, 0, read);
-        total += read;
-        if (total > bytes) {
-          return false;
-        }
-      }
+      OutputStream hashing = new DigestOutputStream(OutputStream.nullOutputStream(), digest);
+      IOUtils.copyLarge(in, hashing, 0, bytes + 1, new byte[BUFFER]);
       return HexFormat.of().formatHex(digest.digest()).equals(md5);
     }
   }

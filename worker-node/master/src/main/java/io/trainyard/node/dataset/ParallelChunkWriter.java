@@ -5,6 +5,7 @@ import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,12 +22,17 @@ public final class ParallelChunkWriter implements AutoCloseable {
   private static final int MAX_IN_FLIGHT = 4;
 
   private final Function<byte[], BlobRecord> store;
+  private final Collection<String> storedIds;
   private final ExecutorService threads =
       Executors.newFixedThreadPool(MAX_IN_FLIGHT, DaemonThreads.named("ingest"));
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final List<CompletableFuture<BlobRecord>> chunks = new ArrayList<>();
 
-  public ParallelChunkWriter(Function<byte[], BlobRecord> store) {
+  /**
+   * @param storedIds receives the ids of the stored chunks on {@link #close}, even if others failed
+   */
+  public ParallelChunkWriter(Function<byte[], BlobRecord> store, Collection<String> storedIds) {
+    this.storedIds = storedIds;
     this.store = store;
   }
 
@@ -58,14 +64,6 @@ public final class ParallelChunkWriter implements AutoCloseable {
     }
   }
 
-  /** Returns the ids of the chunks that are stored so far, even if others failed. */
-  public List<String> storedIds() {
-    return chunks.stream()
-        .filter(chunk -> chunk.isDone() && !chunk.isCompletedExceptionally())
-        .map(chunk -> chunk.join().id())
-        .toList();
-  }
-
   int count() {
     return chunks.size();
   }
@@ -74,5 +72,8 @@ public final class ParallelChunkWriter implements AutoCloseable {
   @Override
   public void close() {
     ExecutorShutdown.awaitOrInterrupt(threads, Duration.ofMinutes(1));
+    chunks.stream()
+        .filter(chunk -> chunk.isDone() && !chunk.isCompletedExceptionally())
+        .forEach(chunk -> storedIds.add(chunk.join().id()));
   }
 }

@@ -4,8 +4,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.metrics.MetricNames;
+import io.trainyard.node.time.ExecutorShutdown;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.LogReader;
 import io.trainyard.store.log.LogRecord;
@@ -28,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,12 +66,12 @@ public final class TelemetryArchiver implements AutoCloseable {
   private int pendingPolls;
 
   /**
-   * @param lineFilter excludes log lines that do not count
+   * @param counting which log lines of a run count, by its id; must not block
    */
   public TelemetryArchiver(
       RecordLog log,
       HistorySink sink,
-      HistoryLogLineFilter lineFilter,
+      Function<String, Counting> counting,
       Predicate<String> removed,
       MeterRegistry meters) {
     // With the pending records, a poll gives as many as fit into the time limit of a write.
@@ -77,7 +80,7 @@ public final class TelemetryArchiver implements AutoCloseable {
     this.removed = removed;
     this.decoder =
         new TelemetryDecoder(
-            lineFilter, meters.counter(MetricNames.RECORDS_SKIPPED, "reader", "history"));
+            counting, meters.counter(MetricNames.RECORDS_SKIPPED, "reader", "history"));
     this.written = meters.counter(MetricNames.HISTORY_WRITTEN);
     Gauge.builder(MetricNames.HISTORY_LAG, lag, AtomicLong::get).register(meters);
     this.thread = DaemonThreads.unstarted("history", this::run);
@@ -117,11 +120,7 @@ public final class TelemetryArchiver implements AutoCloseable {
       return;
     }
     reader.wakeup();
-    try {
-      thread.join(CLOSE_TIMEOUT.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    var unused = ExecutorShutdown.await(thread, CLOSE_TIMEOUT);
   }
 
   private void run() {

@@ -2,6 +2,7 @@ package io.trainyard.node.history;
 
 import io.micrometer.core.instrument.Counter;
 import io.trainyard.contract.codec.RecordCodec.Decoded;
+import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
@@ -12,10 +13,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Decodes records and selects those that the history keeps. Counts and skips foreign records. */
-record TelemetryDecoder(HistoryLogLineFilter lineFilter, Counter skipped) {
+record TelemetryDecoder(Function<String, Counting> counting, Counter skipped) {
 
   record TelemetryBatch(List<Metric> metrics, List<LogLine> lines) {
     int size() {
@@ -55,7 +57,7 @@ record TelemetryDecoder(HistoryLogLineFilter lineFilter, Counter skipped) {
   private boolean isKept(LogLine line, long offset) {
     String runId = line.runId();
     Integer attempt = line.attempt();
-    return runId != null && (attempt == null || lineFilter.counts(runId, attempt, offset));
+    return runId != null && (attempt == null || counting.apply(runId).log(attempt, offset));
   }
 
   private <T> Optional<T> decodeRecord(LogRecord record, Class<T> type) {

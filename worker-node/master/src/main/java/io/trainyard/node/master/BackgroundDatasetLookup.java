@@ -73,10 +73,6 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
     return earlier.getOrDefault(datasetId, List.of());
   }
 
-  private static Answer pending(String sentence, ReasonCode code, String ref) {
-    return new Answer.Pending(new StateExplanation(sentence, CodedReason.of(code, ref)));
-  }
-
   private Optional<Storing> storing(String ref) {
     return datasets.storing().stream().filter(storing -> storing.name().equals(ref)).findFirst();
   }
@@ -133,9 +129,11 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   }
 
   private void storeMnist(String ref) {
+    CodedReason reading = CodedReason.of(ReasonCode.DATASET_READING, ref);
     remember(
         ref,
-        pending("waits for MNIST, which the master is storing", ReasonCode.DATASET_READING, ref));
+        new Answer.Pending(
+            new StateExplanation("waits for MNIST, which the master is storing", reading)));
     try {
       remember(ref, new Answer.Ready(datasets.storeMnist(MnistSourceChoice.AUTO).id(), List.of()));
     } catch (RuntimeException e) {

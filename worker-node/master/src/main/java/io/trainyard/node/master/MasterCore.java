@@ -9,7 +9,6 @@ import io.trainyard.node.master.assignment.WaitReasons;
 import io.trainyard.node.master.lostworkers.ClaimTimeouts;
 import io.trainyard.node.master.lostworkers.HeartbeatMonitor;
 import io.trainyard.node.master.lostworkers.LostAttemptDetector;
-import io.trainyard.node.master.lostworkers.LostAttemptLog;
 import io.trainyard.node.master.lostworkers.ProbeScheduler;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.EventDecision;
@@ -104,7 +103,8 @@ public final class MasterCore {
         .findLost(registry)
         .forEach(
             lost ->
-                decisions.append(lost, offset -> LostAttemptLog.write(lost, journal.registry())));
+                decisions.append(
+                    lost, offset -> LostAttemptDetector.logLoss(lost, journal.registry())));
     dispatcher.dispatch(registry);
     searches.tick(registry);
     retryBackoff.forgetStarted(registry);

@@ -24,7 +24,7 @@ public record OnDemandResources(ClusterResources current, int limit) implements 
 
   @Override
   public ClusterThreads threads() {
-    return current.workers() == 0 ? new ClusterThreads(limit, limit, limit) : current.threads();
+    return current.workers() == 0 ? new ClusterThreads(limit, limit) : current.threads();
   }
 
   @Override

@@ -208,7 +208,11 @@ public record RunService(
             run ->
                 request.requireEpochs(
                     view(run, registry, Detail.SUMMARY).training().begunEpochs()));
-    return view(append(runId, request, registry), runId);
+    RunRegistry steered = registry;
+    for (var change : request.values().entrySet()) {
+      steered = requests().append(new SteerRequested(runId, change.getKey(), change.getValue()));
+    }
+    return view(steered, runId);
   }
 
   /** The first request took effect, so its repetition must succeed even if an epoch began since. */
@@ -218,14 +222,6 @@ public record RunService(
         .latest(SteerKey.EPOCHS)
         .filter(latest -> Objects.equals(latest.value(), epochs))
         .isPresent();
-  }
-
-  private RunRegistry append(String runId, SteerRequest request, RunRegistry before) {
-    RunRegistry registry = before;
-    for (var change : request.values().entrySet()) {
-      registry = requests().append(new SteerRequested(runId, change.getKey(), change.getValue()));
-    }
-    return registry;
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,25 +117,6 @@ public final class WorkerRegistry {
     return last == null
         ? OptionalLong.empty()
         : OptionalLong.of(last.heartbeat().owner().incarnation());
-  }
-
-  /** Returns the runs that workers without a run of their own help to train, by worker id. */
-  Map<String, String> helpedRuns() {
-    Map<String, String> helped = new HashMap<>();
-    up().stream()
-        .flatMap(worker -> worker.runs().stream())
-        .forEach(
-            run -> {
-              if (run.workers() != null) {
-                run.workers().speeds().forEach(speed -> helped.put(speed.worker(), run.runId()));
-              }
-            });
-    // An owner names its helpers only once it has measured them, and not while they encode.
-    newest.forEach(
-        (worker, last) ->
-            Optional.ofNullable(last.heartbeat().helpedRunId())
-                .ifPresent(run -> helped.put(worker, run)));
-    return helped;
   }
 
   public Optional<RunProgress> progress(String runId, int attempt) {

@@ -11,17 +11,16 @@ import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Workers;
 import java.util.Comparator;
-import java.util.Map;
 
 /** Lists the workers, from their heartbeats. Safe for use by any thread. */
 public record WorkerService(Journal journal, MasterCore core) implements Workers {
 
   @Override
   public WorkerList list() {
-    Map<String, String> helpedRuns = core.workers().helpedRuns();
+
     return new WorkerList(
         core.workers().all().stream()
-            .map(last -> view(last, helpedRuns))
+            .map(this::view)
             .sorted(Comparator.comparing(WorkerView::workerId))
             .toList());
   }
@@ -41,7 +40,7 @@ public record WorkerService(Journal journal, MasterCore core) implements Workers
     }
   }
 
-  private WorkerView view(WorkerRegistry.ReceivedHeartbeat last, Map<String, String> helpedRuns) {
+  private WorkerView view(WorkerRegistry.ReceivedHeartbeat last) {
     Heartbeat.OfWorker heartbeat = last.heartbeat();
     boolean trains = !heartbeat.runs().isEmpty();
     return new WorkerView(
@@ -54,7 +53,7 @@ public record WorkerService(Journal journal, MasterCore core) implements Workers
         heartbeat.partitions(),
         last.writtenAt(),
         trains ? heartbeat.runs().get(0) : null,
-        trains ? null : helpedRuns.get(heartbeat.owner().workerId()),
+        trains ? null : heartbeat.helpedRunId(),
         heartbeat.computer());
   }
 }

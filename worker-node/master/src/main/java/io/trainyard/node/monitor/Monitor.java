@@ -13,6 +13,7 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Monitoring;
 import io.trainyard.node.service.Workers;
 import io.trainyard.node.team.Actions;
+import io.trainyard.node.time.CoalescingTask;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,17 +22,14 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Watches the cluster for the master. */
 public final class Monitor implements Monitoring, Actions, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
-  private static final long INTERVAL_SECONDS = 5;
+
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final int LATEST_OF_PEOPLE = 60;
 
   private final Optional<Computer> own;
@@ -95,18 +93,7 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
   }
 
   public void start(Observer observer, ScheduledExecutorService thread) {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> look(observer), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
-  }
-
-  private void look(Observer observer) {
-    try {
-      record(observer.observe());
-    } catch (RuntimeException e) {
-      // An uncaught exception would cancel all later observations.
-      LOG.warn("the cluster could not be observed", e);
-    }
+    CoalescingTask.repeat(thread, INTERVAL, INTERVAL, () -> record(observer.observe()));
   }
 
   private void record(Observation now) {

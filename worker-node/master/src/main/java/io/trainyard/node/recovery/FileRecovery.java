@@ -9,7 +9,6 @@ import io.trainyard.contract.run.Origin;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.ImportableDataset;
-import io.trainyard.node.dataset.LostDatasets;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.dataset.stored.DatasetDetails;
 import io.trainyard.node.messaging.Journal;
@@ -26,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.commons.io.function.IORunnable;
 
 /** Registers models and datasets from their blobs, and notes what is lost. For one use. */
 final class FileRecovery {
@@ -36,10 +36,6 @@ final class FileRecovery {
   private final List<String> runs = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
   private final List<String> lost = new ArrayList<>();
-
-  private interface Step {
-    void run() throws IOException;
-  }
 
   FileRecovery(Stores stores, Journal journal, DatasetsService datasets) {
     this.stores = stores;
@@ -77,7 +73,7 @@ final class FileRecovery {
   private List<BlobRecord> manifestsByVersion(List<BlobRecord> blobs) {
     Map<BlobRecord, Integer> versions = new LinkedHashMap<>();
     for (BlobRecord blob : blobs) {
-      new LostDatasets(catalog)
+      catalog
           .manifestIn(blob)
           .ifPresent(
               found ->
@@ -134,7 +130,7 @@ final class FileRecovery {
   }
 
   /** One damaged file must not keep the others from coming back. An outage is no loss. */
-  private void attempt(String what, Step step) {
+  private void attempt(String what, IORunnable step) {
     try {
       step.run();
     } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.trainyard.node.recovery;
 
-import io.trainyard.node.dataset.LostDatasets;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.store.blob.BlobKind;
@@ -31,6 +30,6 @@ public record RecordedDeletions(Supplier<RunRegistry> registry, DatasetCatalog c
 
   @Override
   public Set<String> chunksOfLostDatasets() {
-    return new LostDatasets(catalog).chunks();
+    return catalog.chunksOfLostDatasets();
   }
 }

@@ -3,7 +3,6 @@ package io.trainyard.node.recovery;
 import io.trainyard.contract.cluster.Leftovers;
 import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.node.dataset.DatasetsService;
-import io.trainyard.node.dataset.LostDatasets;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
@@ -84,7 +83,7 @@ public final class RecoveryService implements Recovery {
   private boolean hasLostItsRecord(BlobRecord blob) {
     return blob.kind() == BlobKind.MODEL
         ? journal.registry().find(runOf(blob)).isEmpty()
-        : new LostDatasets(catalog).manifestIn(blob).isPresent();
+        : catalog.manifestIn(blob).isPresent();
   }
 
   @Override
@@ -116,7 +115,7 @@ public final class RecoveryService implements Recovery {
     List<BlobRecord> deleted =
         new ArrayList<>(
             blobs.delete(found.stream().filter(blob -> blob.kind() != BlobKind.CHUNK).toList()));
-    kept.addAll(new LostDatasets(catalog).chunks());
+    kept.addAll(catalog.chunksOfLostDatasets());
     deleted.addAll(
         blobs.delete(
             found.stream()
@@ -168,7 +167,7 @@ public final class RecoveryService implements Recovery {
 
   private Set<String> manifestsAmong(List<BlobRecord> found) {
     return found.stream()
-        .filter(blob -> new LostDatasets(catalog).manifestIn(blob).isPresent())
+        .filter(blob -> catalog.manifestIn(blob).isPresent())
         .map(BlobRecord::id)
         .collect(Collectors.toSet());
   }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,16 +146,11 @@ final class ExportReader implements AutoCloseable {
     return value;
   }
 
-  @FunctionalInterface
-  interface EntryReader<T> {
-    T read(InputStream in) throws IOException;
-  }
-
   /**
    * @throws InvalidExportException if it is missing, damaged or different from the index; the
    *     result of the reader is discarded then
    */
-  <T> T read(String name, EntryReader<T> reader) throws IOException {
+  <T> T read(String name, IOFunction<InputStream, T> reader) throws IOException {
     ExportIndex.Entry expected = entries.get(name);
     ZipEntry entry = zip.getEntry(name);
     if (expected == null || entry == null) {
@@ -162,7 +158,7 @@ final class ExportReader implements AutoCloseable {
     }
     try (InputStream bytes = zip.getInputStream(entry)) {
       VerifyingInputStream verified = new VerifyingInputStream(bytes, expected);
-      T value = reader.read(verified);
+      T value = reader.apply(verified);
       verified.finish();
       return value;
     } catch (JacksonException | ZipException | EOFException e) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,13 +117,8 @@ public record Importer(Journal journal, ImportDestination destination) {
     forEachValue(export, ExportIndex.logs(run), LogLine.class, ExportReader::requireComplete);
   }
 
-  @FunctionalInterface
-  interface ValueAction<T> {
-    void accept(T value) throws IOException;
-  }
-
   static <T> void forEachValue(
-      ExportReader export, String entry, Class<T> type, ValueAction<T> action) throws IOException {
+      ExportReader export, String entry, Class<T> type, IOConsumer<T> action) throws IOException {
     var unused =
         export.read(
             entry,

@@ -219,7 +219,7 @@ class RunSettingsTest {
     TrainingData photos = ExampleData.pictures(2000, 224, 3);
     assertThat(reason(chosen(photos))).contains("2,000 items takes about 4 minutes");
 
-    cluster.threads = new ClusterThreads(2, 1, 2);
+    cluster.threads = new ClusterThreads(1, 2);
     assertThat(reason(chosen(photos))).contains("dinov2-small").contains("about 8 minutes");
 
     cluster.workers = 1;
@@ -250,7 +250,7 @@ class RunSettingsTest {
     TrainingData photos = ExampleData.pictures(5000, 224, 3);
     TrainingSpec onTwo = chosen(photos);
 
-    cluster.threads = new ClusterThreads(16, 16, 16);
+    cluster.threads = new ClusterThreads(16, 16);
 
     assertThat(chosen(photos).hyperparameters()).isEqualTo(onTwo.hyperparameters());
     assertThat(reason(chosen(photos))).isNotEqualTo(reason(onTwo));

@@ -16,7 +16,6 @@ import io.trainyard.node.dataset.loading.SplitChunks;
 import io.trainyard.node.dataset.stored.IntPages;
 import io.trainyard.node.dataset.stored.ItemMetadata;
 import io.trainyard.node.dataset.stored.NewDatasetItems;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.UploadedFile;
@@ -94,7 +93,7 @@ class DatasetPackerTest {
 
   private DatasetManifest store(DatasetUpload.Content content, Map<String, String> options)
       throws IOException {
-    UploadParser parser = new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 1)));
+    UploadParser parser = new UploadParser(FreeDiskCheck.of(folder, 1));
     try (ParsedDataset parsed =
         parser.read(
             new DatasetUpload("set", content, UploadOptions.of(options), false, null), folder)) {

@@ -2,7 +2,6 @@ package io.trainyard.node.dataset;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.node.dataset.upload.StagingConfig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,8 +11,7 @@ class FreeDiskCheckTest {
 
   @Test
   void refusesEmbeddingsThatWouldUseUpTheReserve() {
-    FreeDiskCheck disk =
-        new FreeDiskCheck(new StagingConfig(folder, 200_000_000, of -> 900_000_000));
+    FreeDiskCheck disk = new FreeDiskCheck(folder, 200_000_000, of -> 900_000_000L);
 
     disk.checkRoomForEncoding(700_000_000);
     assertThatThrownBy(() -> disk.checkRoomForEncoding(750_000_000))

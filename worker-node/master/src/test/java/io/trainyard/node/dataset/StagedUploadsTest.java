@@ -14,7 +14,6 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.upload.StagedUploads;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.upload.StagingDirectories;
 import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.service.DatasetUpload;
@@ -52,12 +51,12 @@ class StagedUploadsTest {
   @BeforeEach
   void open() {
     staging = folder.resolve("staging");
-    FreeDiskCheck disk = new FreeDiskCheck(StagingConfig.of(staging, 1));
+    FreeDiskCheck disk = FreeDiskCheck.of(staging, 1);
     InstantSource time = () -> now;
     uploads =
         new StagedUploads(
             new UploadParser(disk),
-            new StagingDirectories(disk, staging),
+            new StagingDirectories(disk),
             new Publisher(),
             new DatasetStoringProgress(),
             clock(time));

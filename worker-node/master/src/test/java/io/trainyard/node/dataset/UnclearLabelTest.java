@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
@@ -64,7 +63,7 @@ class UnclearLabelTest {
     }
     UploadedFile file =
         new UploadedFile(Files.writeString(folder.resolve("t.csv"), table), "t.csv");
-    return new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 1)))
+    return new UploadParser(FreeDiskCheck.of(folder, 1))
         .read(
             new DatasetUpload("t", new Content.Csv(file, null), UploadOptions.NONE, ask, null),
             folder);

@@ -8,7 +8,6 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.upload.UploadDigest;
 import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.service.DatasetUpload;
@@ -88,7 +87,7 @@ class UploadDigestTest {
 
   /** A hash of all that the reader makes from the files. */
   private String fingerprint(Content content) throws IOException {
-    UploadParser parser = new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 1)));
+    UploadParser parser = new UploadParser(FreeDiskCheck.of(folder, 1));
     MessageDigest hash = Digests.sha256();
     try (ParsedDataset dataset =
         parser.read(new DatasetUpload("d", content, UploadOptions.NONE, false, null), folder)) {

@@ -20,7 +20,6 @@ import io.trainyard.node.dataset.stored.DatasetDetails;
 import io.trainyard.node.dataset.stored.NewDatasetItems;
 import io.trainyard.node.dataset.stored.StoredItems;
 import io.trainyard.node.dataset.stored.VersionChain;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.dataset.version.VersionMaker;
 import io.trainyard.node.service.DatasetUpload;
@@ -74,7 +73,7 @@ public abstract class VersionsFixture {
         file.name().endsWith(".zip")
             ? new Content.Pictures(file, test)
             : new Content.Csv(file, test);
-    UploadParser parser = new UploadParser(new FreeDiskCheck(StagingConfig.of(folder, 0)));
+    UploadParser parser = new UploadParser(FreeDiskCheck.of(folder, 0));
     try (ParsedDataset read =
         parser.read(
             new DatasetUpload("d", content, UploadOptions.of(options), false, null), scratch())) {
@@ -89,7 +88,7 @@ public abstract class VersionsFixture {
   /** Applies changes that were made to a version, from 1, onto the newest. */
   public Optional<VersionMaker.Made> make(int base, VersionRequest request, UploadedFile... files)
       throws IOException {
-    try (ParallelChunkWriter writer = new ParallelChunkWriter(this::put)) {
+    try (ParallelChunkWriter writer = new ParallelChunkWriter(this::put, new ArrayList<>())) {
       return new VersionMaker(id -> Objects.requireNonNull(manifests.get(id)), this::blob)
           .make(
               versions.subList(base - 1, versions.size()),

@@ -235,7 +235,9 @@ class SearchFinalTest {
 
   private SearchView step() {
     SearchPlan.Capacity free = new SearchPlan.Capacity(() -> 1, () -> 1, List.of());
-    SearchPlan.events(journal.registry(), now, free, id -> false).forEach(journal.scenario::then);
+    new SearchPlan(journal.registry(), free)
+        .events(now, id -> false)
+        .forEach(journal.scenario::then);
     return searches.find("cars");
   }
 

@@ -3,11 +3,7 @@ package io.trainyard.node.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.journal.Owner;
-import io.trainyard.contract.run.RunProgress;
-import io.trainyard.contract.run.RunWorkers;
-import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Heartbeat;
-import io.trainyard.node.testing.SampleRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,19 +63,6 @@ class WorkerRegistryTest {
   }
 
   @Test
-  void helpersOfARunAreKnownFromItsProgress() {
-    RunWorkers workers =
-        RunWorkers.unlimited(
-            2, 0.1, List.of(new WorkerSpeed("worker-1", 900), new WorkerSpeed("worker-2", 800)));
-    RunProgress run =
-        SampleRecords.runProgress(
-            "3f2a", 1, RunProgress.Phase.TRAINING, 1, 2, 5, 9, 0.5, 1700.0, workers);
-    registry.onHeartbeat(TestHeartbeat.of(new Owner("worker-1", 2)).training(run), Instant.EPOCH);
-
-    assertThat(registry.helpedRuns()).containsEntry("worker-2", "3f2a");
-  }
-
-  @Test
   void aWorkerHelpsAsSoonAsItSaysSo() {
     registry.onHeartbeat(
         new Heartbeat.OfWorker(
@@ -99,7 +82,7 @@ class WorkerRegistryTest {
             "3f2a"),
         Instant.EPOCH);
 
-    assertThat(registry.helpedRuns()).containsEntry("worker-2", "3f2a");
+    assertThat(registry.up()).extracting(Heartbeat.OfWorker::helpedRunId).containsExactly("3f2a");
   }
 
   private void receive(String worker, long incarnation) {

@@ -92,10 +92,7 @@ class SearchTurnsTest {
             .map(journal::run)
             .filter(run -> run.submission().trial() == null)
             .toList();
-    return SearchPlan.events(
-        journal.registry(),
-        Instant.EPOCH,
-        new SearchPlan.Capacity(() -> free, () -> 0, waiting),
-        run -> false);
+    return new SearchPlan(journal.registry(), new SearchPlan.Capacity(() -> free, () -> 0, waiting))
+        .events(Instant.EPOCH, run -> false);
   }
 }

@@ -165,7 +165,7 @@ final class InMemoryStore implements Exporter.ExportSource, ImportDestination {
                 dataset.manifest().validation(),
                 dataset.manifest().test())) {
           for (String chunk : split.chunks()) {
-            put(dataset.chunks().read(chunk));
+            put(dataset.chunks().apply(chunk));
           }
         }
       } catch (IOException e) {

@@ -11,7 +11,6 @@ import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.testing.IdxFixture;
 import io.trainyard.store.blob.BlobStore;
@@ -55,14 +54,14 @@ public abstract class DatasetsServiceFixture {
     blobs = stores.blobs(Clock.systemUTC(), meters);
     DatasetTable table = stores.stores().datasets();
     catalog = new DatasetCatalog(table, blobs);
-    datasets = service(table, StagingConfig.DEFAULT_MIN_FREE_BYTES / 1000);
+    datasets = service(table, FreeDiskCheck.DEFAULT_MIN_FREE_BYTES / 1000);
   }
 
   DatasetsService service(DatasetTable table, long minFreeBytes) {
-    return service(table, StagingConfig.of(folder.resolve("staging"), minFreeBytes));
+    return service(table, FreeDiskCheck.of(folder.resolve("staging"), minFreeBytes));
   }
 
-  DatasetsService service(DatasetTable table, StagingConfig config) {
+  DatasetsService service(DatasetTable table, FreeDiskCheck config) {
     return new DatasetsService(
         table,
         blobs,

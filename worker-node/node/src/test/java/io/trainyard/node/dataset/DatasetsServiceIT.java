@@ -11,7 +11,6 @@ import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Split;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.testing.IdxFixture;
 import io.trainyard.store.blob.BlobRecord;
@@ -124,8 +123,8 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
   void leavesNothingWhenTheDiskBecomesFullWhileStoring() throws IOException {
     AtomicInteger looks = new AtomicInteger();
     long least = 1_000_000_000;
-    StagingConfig filling =
-        new StagingConfig(
+    FreeDiskCheck filling =
+        new FreeDiskCheck(
             folder.resolve("staging"),
             least,
             of -> looks.incrementAndGet() < 3 ? 2 * least : least / 2);
@@ -151,8 +150,8 @@ class DatasetsServiceIT extends DatasetsServiceFixture {
   void reportsProgressWhileStoring() throws IOException {
     List<String> progress = new CopyOnWriteArrayList<>();
     DatasetsService[] service = new DatasetsService[1];
-    StagingConfig watched =
-        new StagingConfig(
+    FreeDiskCheck watched =
+        new FreeDiskCheck(
             folder.resolve("staging"),
             1,
             of -> {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
@@ -85,7 +86,7 @@ class TelemetryArchiverIT {
       RecordLog log, InMemoryHistory history, SimpleMeterRegistry meters) {
     // Attempt 0 stands for an attempt whose lines do not count.
     return new TelemetryArchiver(
-        log, history.sink(), (runId, attempt, offset) -> attempt > 0, "gone"::equals, meters);
+        log, history.sink(), runId -> Counting.EVERYTHING.started(1, 0, 0), "gone"::equals, meters);
   }
 
   private static void sendTelemetry(TelemetrySender telemetry, long from, long to)

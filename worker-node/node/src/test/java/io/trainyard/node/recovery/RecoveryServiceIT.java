@@ -11,10 +11,10 @@ import io.trainyard.contract.journal.JournalEvent.ModelRemoved;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetsService;
+import io.trainyard.node.dataset.FreeDiskCheck;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.master.predict.SmallModel;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.run.RunBlobIds;
@@ -82,7 +82,7 @@ class RecoveryServiceIT {
             new MnistFinder(Optional.empty(), folder, List.of(), new Downloader(Map.of())),
             SyntheticDigitDataset.likeMnist(),
             id -> List.of(),
-            StagingConfig.of(folder, 0),
+            FreeDiskCheck.of(folder, 0),
             view -> {},
             Clock.systemUTC());
     model =

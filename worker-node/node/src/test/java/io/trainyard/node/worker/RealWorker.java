@@ -4,12 +4,12 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetsService;
+import io.trainyard.node.dataset.FreeDiskCheck;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.helper.ComputerNames;
 import io.trainyard.node.messaging.TelemetrySender;
 import io.trainyard.node.worker.training.EngineTrainingBackend;
@@ -80,7 +80,7 @@ public final class RealWorker {
             Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
         new SyntheticDigitDataset(new SyntheticDigits(2_000, 1), new SyntheticDigits(500, 2)),
         dataset -> List.of(),
-        StagingConfig.of(folder, 0),
+        FreeDiskCheck.of(folder, 0),
         view -> {},
         Clock.systemUTC());
   }

@@ -279,7 +279,7 @@ public record Run(
   }
 
   private Run copy(Consumer<Parts> change) {
-    Parts parts = new Parts(this);
+    Parts parts = new Parts();
     change.accept(parts);
     return new Run(
         parts.submission,
@@ -296,31 +296,17 @@ public record Run(
   }
 
   /** The components that events can change. */
-  private static final class Parts {
-    private Submission submission;
-    private RunStatus status;
-    private RunAnnotations annotations;
-    private int priority;
-    private @Nullable String datasetId;
-    private PVector<Attempt> attempts;
-    private int failedAttempts;
-    private KeptCheckpoints checkpoints;
-    private SteeringList steering;
-    private boolean modelRemoved;
-    private @Nullable ScriptView script;
-
-    Parts(Run run) {
-      submission = run.submission;
-      status = run.status;
-      annotations = run.annotations;
-      priority = run.priority;
-      datasetId = run.datasetId;
-      attempts = run.attempts;
-      failedAttempts = run.failedAttempts;
-      checkpoints = run.checkpoints;
-      steering = run.steering;
-      modelRemoved = run.modelRemoved;
-      script = run.script;
-    }
+  private final class Parts {
+    private Submission submission = Run.this.submission;
+    private RunStatus status = Run.this.status;
+    private RunAnnotations annotations = Run.this.annotations;
+    private int priority = Run.this.priority;
+    private @Nullable String datasetId = Run.this.datasetId;
+    private PVector<Attempt> attempts = Run.this.attempts;
+    private int failedAttempts = Run.this.failedAttempts;
+    private KeptCheckpoints checkpoints = Run.this.checkpoints;
+    private SteeringList steering = Run.this.steering;
+    private boolean modelRemoved = Run.this.modelRemoved;
+    private @Nullable ScriptView script = Run.this.script;
   }
 }

@@ -16,7 +16,6 @@ import io.trainyard.node.dataset.stored.DatasetCatalog;
 import io.trainyard.node.dataset.stored.ItemMetadata;
 import io.trainyard.node.dataset.stored.VersionChain;
 import io.trainyard.node.lookup.NotFound;
-import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
@@ -175,7 +174,7 @@ public final class DatasetLoader implements AutoCloseable {
     return VersionChain.of(
         manifest,
         id -> retryPolicy.call(() -> manifest(id)),
-        id -> Checksums.toArray(retryPolicy.call(() -> cache.read(id)).raw()));
+        id -> retryPolicy.call(() -> cache.bytes(id)));
   }
 
   /** The manifest of a dataset, without its chunks. Blocking; throws as {@link #load} does. */

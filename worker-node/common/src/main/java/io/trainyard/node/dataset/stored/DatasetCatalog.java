@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.stored;
 
+import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.AllowedChanges;
@@ -9,6 +10,8 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobReferences;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
@@ -23,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +40,9 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
 
   /** The source of an imported copy is this text and the id of its original. */
   public static final String COPY_OF = "copy of ";
+
+  /** A restored record does not say that it is a script's file, which can have gigabytes. */
+  private static final int MAX_MANIFEST_BYTES = 32 << 20;
 
   /** Returns all datasets, the newest first. */
   public List<DatasetView> list() {
@@ -189,6 +196,40 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The manifest of dataset %s cannot be read.".formatted(id), e);
+    }
+  }
+
+  /**
+   * Returns the chunks of the manifests that are stored without a row in the table. Slow. Throws if
+   * the result could be incomplete.
+   */
+  public Set<String> chunksOfLostDatasets() {
+    List<BlobRecord> stored = blobs.allWithRestored();
+    Set<String> listed =
+        table.allWithQuorum().stream().map(row -> row.view().id()).collect(Collectors.toSet());
+    return stored.stream()
+        .filter(blob -> !listed.contains(blob.id()))
+        .flatMap(blob -> manifestIn(blob).stream())
+        .flatMap(manifest -> manifest.blobs().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns empty for other blobs, such as held-out predictions, which have the same kind. */
+  public Optional<DatasetManifest> manifestIn(BlobRecord blob) {
+    if (blob.kind() != BlobKind.MANIFEST
+        || blob.rawBytes() > MAX_MANIFEST_BYTES
+        || blob.attributes().containsKey(BlobRecord.RUN)) {
+      return Optional.empty();
+    }
+    try {
+      Optional<ByteBuffer> json = blobs.readRaw(blob.id());
+      return json.isEmpty()
+          ? Optional.empty()
+          : Optional.ofNullable(Json.read(Checksums.toArray(json.get()), DatasetManifest.class))
+              .filter(manifest -> Complete.lacks(manifest).isEmpty());
+    } catch (IOException | CorruptBlobException e) {
+      log.atDebug().addKeyValue("blob", blob.id()).setCause(e).log("A blob is no manifest");
+      return Optional.empty();
     }
   }
 }

@@ -36,23 +36,23 @@ public final class ItemMetadata {
   private ItemMetadata() {}
 
   /** Returns null if each item stands alone. */
-  public static @Nullable StoredGroups storeGroups(StoredOrder order, Consumer<byte[]> blobs)
+  public static @Nullable StoredGroups storeGroups(NewDatasetItems items, Consumer<byte[]> blobs)
       throws IOException {
-    StagedGroups staged = order.input().arrangement().groups().orElse(null);
+    StagedGroups staged = items.arrangement().groups().orElse(null);
     if (staged == null) {
       return null;
     }
     int[] groups = staged.read();
     return new StoredGroups(
-        countDifferent(order.numbers(Split.TRAINING, Split.VALIDATION).map(item -> groups[item])),
+        countDifferent(items.numbers(Split.TRAINING, Split.VALIDATION).map(item -> groups[item])),
         staged.byTime(),
-        store(order.numbers(Split.values()).map(item -> groups[item]), blobs));
+        store(items.numbers(Split.values()).map(item -> groups[item]), blobs));
   }
 
   /** Returns null if the items have none. */
-  public static @Nullable StoredOrigins storeOrigins(StoredOrder order, Consumer<byte[]> blobs)
+  public static @Nullable StoredOrigins storeOrigins(NewDatasetItems items, Consumer<byte[]> blobs)
       throws IOException {
-    Arrangement arrangement = order.input().arrangement();
+    Arrangement arrangement = items.arrangement();
     List<StoredOrigins.Page> pages = new ArrayList<>();
     for (OriginFile file : arrangement.origins()) {
       pages.addAll(storePages(file, blobs));
@@ -62,7 +62,7 @@ public final class ItemMetadata {
         : new StoredOrigins(
             arrangement.columns(),
             pages,
-            store(order.numbers(Split.values()), blobs),
+            store(items.numbers(Split.values()), blobs),
             /* copyOf= */ null);
   }
 

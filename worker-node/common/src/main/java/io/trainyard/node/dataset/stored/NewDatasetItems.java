@@ -5,11 +5,16 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.InterleavedOrder;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.ParsedDataset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +40,7 @@ public record NewDatasetItems(
     List<String> warnings,
     @Nullable Preparation preparation,
     Arrangement arrangement) {
+
   public NewDatasetItems {
     balance = List.copyOf(balance);
     features = List.copyOf(features);
@@ -72,5 +78,53 @@ public record NewDatasetItems(
   public DatasetDetails details() {
     return new DatasetDetails(
         source, warnings, balance.stream().map(ClassCount::items).toList(), null);
+  }
+
+  /** Returns where a split's items come from: a set that the user gave, or the training items. */
+  public IndexedItems sourceOf(Split split) {
+    return given(split).orElse(training);
+  }
+
+  /**
+   * Returns the indices of a split's items in {@link #sourceOf}, in the order in which they are
+   * stored: with the classes interleaved.
+   */
+  public LongStream indices(Split split) {
+    return given(split)
+        .map(
+            items ->
+                LongStream.range(0, items.items())
+                    .map(new InterleavedOrder(items.items())::indexAt))
+        .orElseGet(() -> arrangement.splits().indices(split));
+  }
+
+  /** Returns the numbers that the groups and origins have for the items of these splits. */
+  IntStream numbers(Split... splits) {
+    // With flatMap, an iterator would hold a whole split in memory.
+    return Stream.of(splits).map(this::numbersOf).reduce(IntStream.empty(), IntStream::concat);
+  }
+
+  public long items() {
+    return training.items() + givenItems(Split.VALIDATION) + givenItems(Split.TEST);
+  }
+
+  private IntStream numbersOf(Split split) {
+    long before =
+        given(split).isEmpty()
+            ? 0
+            : training.items() + (split == Split.TEST ? givenItems(Split.VALIDATION) : 0);
+    return indices(split).mapToInt(index -> Math.toIntExact(before + index));
+  }
+
+  private long givenItems(Split split) {
+    return given(split).map(IndexedItems::items).orElse(0L);
+  }
+
+  private Optional<IndexedItems> given(Split split) {
+    return switch (split) {
+      case TRAINING -> Optional.empty();
+      case VALIDATION -> validation;
+      case TEST -> test;
+    };
   }
 }

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates temporary folders for reading uploads. Blocking. Safe for use by any thread. */
-public record StagingDirectories(FreeDiskCheck disk, Path folder) {
+public record StagingDirectories(FreeDiskCheck disk) {
   private static final Logger LOG = LoggerFactory.getLogger(StagingDirectories.class);
 
   /** Folders with this prefix are deleted when a node starts. */
@@ -24,7 +24,7 @@ public record StagingDirectories(FreeDiskCheck disk, Path folder) {
   /** Creates a folder; throws INSUFFICIENT_STORAGE if the disk is nearly full. */
   public StagingDirectory create() {
     disk.check();
-    return createIn(folder, PREFIX);
+    return createIn(disk.folder(), PREFIX);
   }
 
   private static StagingDirectory createIn(Path folder, String prefix) {

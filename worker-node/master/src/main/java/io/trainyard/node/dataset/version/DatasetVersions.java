@@ -14,7 +14,6 @@ import io.trainyard.node.dataset.stored.VersionErrors;
 import io.trainyard.node.service.UploadedFile;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobStore;
-import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -80,10 +79,10 @@ public record DatasetVersions(
       Path scratch,
       List<String> stored) {
     DatasetView parent = chain.get(chain.size() - 1);
-    ParallelChunkWriter writer =
-        new ParallelChunkWriter(raw -> blobs.put(BlobKind.CHUNK, ByteBuffer.wrap(raw), Map.of()));
-    try (writer) {
-      return new VersionMaker(catalog::manifest, blob -> Checksums.toArray(cache.read(blob).raw()))
+    try (var writer =
+        new ParallelChunkWriter(
+            raw -> blobs.put(BlobKind.CHUNK, ByteBuffer.wrap(raw), Map.of()), stored)) {
+      return new VersionMaker(catalog::manifest, cache::bytes)
           .make(chain, request, files, scratch, writer)
           .map(
               made ->
@@ -96,8 +95,6 @@ public record DatasetVersions(
                       parent, List.of(ImportNote.CHANGES_PRESENT.sentence(parent.versionName()))));
     } catch (IOException e) {
       throw disk.unreadable(e);
-    } finally {
-      stored.addAll(writer.storedIds());
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +31,6 @@ final class ItemLister {
   private @Nullable ItemFilter filtered;
   private int[] found = {};
 
-  interface AnswerReader {
-    HeldOutPredictions read(ItemIndex items) throws IOException;
-  }
-
   ItemLister(String dataset, VersionChain stored, AssessedItemLoader.Items items) {
     this.dataset = dataset;
     this.index = new ItemIndex(stored);
@@ -48,10 +45,13 @@ final class ItemLister {
    * @param asked the model of the filter; null if it has none
    */
   synchronized ItemList page(
-      ItemFilter filter, @Nullable Run asked, AnswerReader reader, Assessments.Page page)
+      ItemFilter filter,
+      @Nullable Run asked,
+      IOFunction<ItemIndex, HeldOutPredictions> reader,
+      Assessments.Page page)
       throws IOException {
     if (!Objects.equals(asked, model)) {
-      answers = reader.read(index);
+      answers = reader.apply(index);
       model = asked;
       filtered = null;
     }

@@ -1,6 +1,5 @@
 package io.trainyard.node.master.assignment;
 
-import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.choice.ClusterThreads;
@@ -104,9 +103,9 @@ final class QueueAssignment {
     return Comparator.<Heartbeat.OfWorker, Boolean>comparing(
             w -> w.owner().workerId().equals(lastWorker))
         .thenComparing(w -> runsBeside(w, busy) > 0)
-        .thenComparing(w -> runsBeside(w, busy) == 0 && isJoined(w))
-        .thenComparingDouble(w -> (runsBeside(w, busy) + 1.0) / threads(w))
-        .thenComparing(QueueAssignment::isJoined)
+        .thenComparing(w -> runsBeside(w, busy) == 0 && JoinedWorkers.include(w))
+        .thenComparingDouble(w -> (runsBeside(w, busy) + 1.0) / ClusterThreads.limit(w))
+        .thenComparing(w -> JoinedWorkers.include(w))
         .thenComparing(w -> w.owner().workerId());
   }
 
@@ -124,15 +123,6 @@ final class QueueAssignment {
 
   private static int runsBeside(Heartbeat.OfWorker worker, Map<String, Integer> busy) {
     return busy.getOrDefault(ClusterThreads.sharers(worker), 0);
-  }
-
-  private static int threads(Heartbeat.OfWorker worker) {
-    return Optional.ofNullable(worker.computer()).map(Computer::threads).orElse(1);
-  }
-
-  private static boolean isJoined(Heartbeat.OfWorker worker) {
-    return worker.computer() != null
-        && JoinedWorkers.include(worker.owner().workerId(), worker.computer().name());
   }
 
   /** Returns the free slots of the heartbeats, minus the attempts that were opened since. */

@@ -50,7 +50,8 @@ public final class SearchScheduler {
   public void tick(RunRegistry registry) {
     helpingWorkers.forgetEnded(registry);
     if (!registry.searches().activeIds().isEmpty()) {
-      SearchPlan.events(registry, now, capacity(registry), decisions::isPending)
+      new SearchPlan(registry, capacity(registry))
+          .events(now, decisions::isPending)
           .forEach(decisions::append);
     }
   }

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the attempts whose worker is lost. A worker is lost if:
@@ -32,6 +34,9 @@ import java.util.Set;
  * <p>Only {@link #onWorkerExit} is thread-safe.
  */
 public final class LostAttemptDetector {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LostAttemptDetector.class);
+
   private final HeartbeatMonitor heartbeats;
   private final WorkerRegistry workers;
   private final CancelPauseTimeouts stopTimeouts;
@@ -135,5 +140,41 @@ public final class LostAttemptDetector {
    */
   private boolean isClusterRestart(RunPhase.Owned owned) {
     return owned.claimedOffset() <= startOffset && silentSinceStart.contains(owned.owner());
+  }
+
+  /**
+   * Reports the loss in the run's log, which the lost worker cannot do. The line belongs to the
+   * next attempt, so that it follows all lines of the lost one.
+   */
+  public static void logLoss(AttemptLost lost, RunRegistry registry) {
+    String next =
+        registry
+            .find(lost.runId())
+            .filter(run -> !run.hasEnded())
+            .map(LostAttemptDetector::continuation)
+            .orElse("");
+    LOG.atWarn()
+        .addKeyValue("runId", lost.runId())
+        .addKeyValue("attempt", lost.attempt() + 1)
+        .log(
+            "{} {} during attempt {}{}",
+            lost.owner().workerId(),
+            cause(lost.why()),
+            lost.attempt(),
+            next);
+  }
+
+  private static String cause(String reason) {
+    return switch (reason) {
+      case EndReasons.PROCESS_ENDED, EndReasons.WORKER_RESTARTED -> "died";
+      case EndReasons.CLUSTER_RESTARTED -> "ended with the whole cluster";
+      default -> "stopped responding";
+    };
+  }
+
+  private static String continuation(Run run) {
+    return run.resumeCheckpoint()
+        .map(saved -> "; the run continues from iteration " + saved.iteration())
+        .orElse("; the run starts again, because it has no checkpoint yet");
   }
 }

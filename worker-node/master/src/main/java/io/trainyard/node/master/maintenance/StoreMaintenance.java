@@ -1,5 +1,7 @@
 package io.trainyard.node.master.maintenance;
 
+import static io.trainyard.node.time.CoalescingTask.repeat;
+
 import io.trainyard.node.time.CoalescingTask;
 import io.trainyard.store.blob.BlobGarbageCollector;
 import io.trainyard.system.thread.DaemonThreads;
@@ -40,25 +42,16 @@ public final class StoreMaintenance implements AutoCloseable {
       Duration deletedRunRetention) {
     Duration collectionInterval =
         Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
-    repeat(REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair);
+    repeat(thread, REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair);
     var unused =
         thread.schedule(
             new CoalescingTask(thread, collector::tick)::runNow,
             EARLY_DELAY.toMillis(),
             TimeUnit.MILLISECONDS);
-    repeat(FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
-    repeat(EARLY_DELAY, DROPPED_CHECKPOINTS_INTERVAL, collector::tickDroppedCheckpoints);
-    repeat(EARLY_DELAY, REPAIR_INTERVAL, backup);
-    chores.forEach(chore -> repeat(EARLY_DELAY, CHORES_INTERVAL, chore));
-  }
-
-  private void repeat(Duration first, Duration pause, Runnable task) {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            new CoalescingTask(thread, task)::runNow,
-            first.toMillis(),
-            pause.toMillis(),
-            TimeUnit.MILLISECONDS);
+    repeat(thread, FIRST_COLLECTION_DELAY, collectionInterval, collector::tick);
+    repeat(thread, EARLY_DELAY, DROPPED_CHECKPOINTS_INTERVAL, collector::tickDroppedCheckpoints);
+    repeat(thread, EARLY_DELAY, REPAIR_INTERVAL, backup);
+    chores.forEach(chore -> repeat(thread, EARLY_DELAY, CHORES_INTERVAL, chore));
   }
 
   /** Waits up to 3 s for the current request. */

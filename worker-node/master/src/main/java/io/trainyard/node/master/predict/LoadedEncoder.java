@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,21 +31,11 @@ public final class LoadedEncoder {
   /** One thread makes this many forecasts in about a second. */
   private static final int FORECASTS_PER_TURN = 4;
 
-  private final Opener opener;
-  private final SeriesOpener seriesOpener;
+  private final IOFunction<Embedding, Embedder> opener;
+  private final IOFunction<Encoder, SeriesModel> seriesOpener;
   private final ScheduledExecutorService thread;
   private @Nullable Loaded loaded;
   private @Nullable Future<?> idleRelease;
-
-  @FunctionalInterface
-  public interface Opener {
-    Embedder open(Embedding embedding) throws IOException;
-  }
-
-  @FunctionalInterface
-  public interface SeriesOpener {
-    SeriesModel open(Encoder encoder) throws IOException;
-  }
 
   private sealed interface Loaded {
     void close();
@@ -67,7 +58,10 @@ public final class LoadedEncoder {
   /**
    * @param thread a single thread, which does nothing else
    */
-  public LoadedEncoder(Opener opener, SeriesOpener seriesOpener, ScheduledExecutorService thread) {
+  public LoadedEncoder(
+      IOFunction<Embedding, Embedder> opener,
+      IOFunction<Encoder, SeriesModel> seriesOpener,
+      ScheduledExecutorService thread) {
     this.opener = opener;
     this.seriesOpener = seriesOpener;
     this.thread = thread;
@@ -89,7 +83,7 @@ public final class LoadedEncoder {
         loaded instanceof ForItems last && last.embedding().equals(embedding) ? last : null;
     if (ready == null) {
       release();
-      ready = new ForItems(embedding, opener.open(embedding));
+      ready = new ForItems(embedding, opener.apply(embedding));
       loaded = ready;
       // Two requests with different encoders would otherwise do little but load them.
       ofOneThread = embedding.itemsPerJob();
@@ -116,7 +110,7 @@ public final class LoadedEncoder {
     ForSeries ready = loaded instanceof ForSeries last && last.encoder() == encoder ? last : null;
     if (ready == null) {
       release();
-      ready = new ForSeries(encoder, seriesOpener.open(encoder));
+      ready = new ForSeries(encoder, seriesOpener.apply(encoder));
       loaded = ready;
       count *= TURNS_PER_JOB;
     }

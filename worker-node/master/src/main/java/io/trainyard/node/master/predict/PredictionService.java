@@ -57,20 +57,13 @@ public final class PredictionService implements Predictor {
   private final LongSupplier nanoTime;
   private final RowOptions rows;
 
-  private PredictionService(
-      Supplier<RunRegistry> registry,
-      StoredNetworks networks,
-      Explainer explainer,
-      Function<String, DatasetManifest> manifests,
-      TestData testData,
-      LongSupplier nanoTime,
-      RowOptions rows) {
-    this.registry = registry;
-    this.networks = networks;
-    this.explainer = explainer;
-    this.manifests = manifests;
-    this.testData = testData;
-    this.nanoTime = nanoTime;
+  private PredictionService(PredictionService shared, RowOptions rows) {
+    this.registry = shared.registry;
+    this.networks = shared.networks;
+    this.explainer = shared.explainer;
+    this.manifests = shared.manifests;
+    this.testData = shared.testData;
+    this.nanoTime = shared.nanoTime;
     this.rows = rows;
   }
 
@@ -87,20 +80,18 @@ public final class PredictionService implements Predictor {
       TestData testData,
       Executor nativeThread,
       LongSupplier nanoTime) {
-    this(
-        registry,
-        new StoredNetworks(loader, encoder, nativeThread),
-        new Explainer(),
-        manifests,
-        testData,
-        nanoTime,
-        new RowOptions(false, DateOrder.AS_TRAINED, null, null));
+    this.registry = registry;
+    this.networks = new StoredNetworks(loader, encoder, nativeThread);
+    this.explainer = new Explainer();
+    this.manifests = manifests;
+    this.testData = testData;
+    this.nanoTime = nanoTime;
+    this.rows = new RowOptions(false, DateOrder.AS_TRAINED, null, null);
   }
 
   @Override
   public Predictor reading(RowOptions options) {
-    return new PredictionService(
-        registry, networks, explainer, manifests, testData, nanoTime, options);
+    return new PredictionService(this, options);
   }
 
   @Override

@@ -151,7 +151,7 @@ final class WeightsFetch {
     } finally {
       runOn(null);
       if (status() instanceof Status.Failed failed && failed.cause() == Cause.CANCELLED) {
-        files.forEach(this::deletePart);
+        files.forEach(finder::deletePart);
       }
     }
   }
@@ -212,7 +212,7 @@ final class WeightsFetch {
         throw WeightsFinder.unreadable(e);
       }
       if (store.inPlace(file.getKey()).isPresent()) {
-        deleteDownload(file.getKey());
+        finder.deleteDownload(file.getKey());
       }
       done += file.getKey().bytes();
     }
@@ -230,23 +230,7 @@ final class WeightsFetch {
     }
   }
 
-  private void deletePart(WeightsFile file) {
-    try {
-      finder.deletePart(file);
-    } catch (IOException e) {
-      LOG.atWarn().log("A cancelled download cannot be deleted: {}", e.toString());
-    }
-  }
-
   private static long bytesOf(Collection<WeightsFile> files) {
     return files.stream().mapToLong(WeightsFile::bytes).sum();
-  }
-
-  private void deleteDownload(WeightsFile file) {
-    try {
-      finder.deleteDownload(file);
-    } catch (IOException e) {
-      LOG.atWarn().log("The download of {} stays: {}", file.name(), e.toString());
-    }
   }
 }

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Brings the files of encoders to the master's computer: from the user's folder, the local cache or
@@ -23,6 +25,7 @@ import java.util.function.ToLongFunction;
  */
 public record WeightsFinder(
     Optional<Path> folder, Path cache, Hub hub, ToLongFunction<Path> freeBytes) {
+  private static final Logger LOG = LoggerFactory.getLogger(WeightsFinder.class);
   static final String DISK_ADVICE = "make room there and try again";
 
   /** The local file, and the two replicas that a local cluster writes to the same disk. */
@@ -103,12 +106,20 @@ public record WeightsFinder(
     return Download.partOf(cache.resolve(file.sha256()));
   }
 
-  void deleteDownload(WeightsFile file) throws IOException {
-    PatientFiles.delete(cache.resolve(file.sha256()));
+  void deleteDownload(WeightsFile file) {
+    delete(cache.resolve(file.sha256()));
   }
 
-  void deletePart(WeightsFile file) throws IOException {
-    PatientFiles.delete(partOf(file));
+  void deletePart(WeightsFile file) {
+    delete(partOf(file));
+  }
+
+  private static void delete(Path download) {
+    try {
+      PatientFiles.delete(download);
+    } catch (IOException e) {
+      LOG.atWarn().log("The download {} cannot be deleted: {}", download, e.toString());
+    }
   }
 
   private WeightsUnavailableException withFolder(

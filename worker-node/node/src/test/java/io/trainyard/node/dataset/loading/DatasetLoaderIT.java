@@ -16,10 +16,10 @@ import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.EmptyItemSource;
+import io.trainyard.node.dataset.FreeDiskCheck;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.testing.IdxFixture;
 import io.trainyard.store.blob.BlobStore;
@@ -85,7 +85,7 @@ class DatasetLoaderIT {
                 Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
             new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
             dataset -> List.of(),
-            StagingConfig.of(folder, 0),
+            FreeDiskCheck.of(folder, 0),
             view -> {},
             Clock.systemUTC());
     Path images = IdxFixture.images(folder.resolve("images"), ITEMS, 1);

@@ -11,10 +11,10 @@ import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.dataset.EmptyItemSource;
+import io.trainyard.node.dataset.FreeDiskCheck;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.cassandra.CassandraDatasets;
@@ -63,7 +63,7 @@ class MnistIngestIT {
                   Optional.of(Path.of(where)), folder, List.of(), new Downloader(Map.of())),
               new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
               dataset -> List.of(),
-              StagingConfig.of(folder, StagingConfig.DEFAULT_MIN_FREE_BYTES),
+              FreeDiskCheck.of(folder, FreeDiskCheck.DEFAULT_MIN_FREE_BYTES),
               view -> {},
               Clock.systemUTC());
 

@@ -15,10 +15,10 @@ import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetsService;
+import io.trainyard.node.dataset.FreeDiskCheck;
 import io.trainyard.node.dataset.MnistFinder;
 import io.trainyard.node.dataset.SyntheticDigitDataset;
 import io.trainyard.node.dataset.stored.DatasetCatalog;
-import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.table.DatasetTable;
@@ -67,7 +67,7 @@ class StreamedTrainingIT {
             new SyntheticDigitDataset(
                 new SyntheticDigits(24_000, 1), new SyntheticDigits(2_000, 2)),
             dataset -> List.of(),
-            StagingConfig.of(folder, 0),
+            FreeDiskCheck.of(folder, 0),
             view -> {},
             Clock.systemUTC());
     id = datasets.storeMnist(MnistSourceChoice.SYNTHETIC).id();
