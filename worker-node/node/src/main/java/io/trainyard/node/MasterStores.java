@@ -23,7 +23,6 @@ import io.trainyard.node.history.CompleteHistories;
 import io.trainyard.node.history.HistorySink;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.TelemetryArchiver;
-import io.trainyard.node.live.JournalRunStates;
 import io.trainyard.node.lookup.NotFound;
 import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.RunService;
@@ -120,7 +119,7 @@ final class MasterStores {
    * before, removed runs and log lines that do not count are unknown and would be stored.
    */
   TelemetryArchiver startTelemetryArchiver() {
-    JournalRunStates states = new JournalRunStates(shared.journal());
+
     HistorySink sink =
         new HistorySink(
             runHistory::appendMetrics,
@@ -128,8 +127,7 @@ final class MasterStores {
             sampledMetrics::update,
             runHistory::remove);
     TelemetryArchiver archiver =
-        new TelemetryArchiver(
-            shared.log(), sink, states::counting, this::isRemoved, shared.meters());
+        new TelemetryArchiver(shared.log(), sink, this::counting, this::isRemoved, shared.meters());
     nodeResources.closeLater("history", archiver).start();
     return archiver;
   }
@@ -169,7 +167,9 @@ final class MasterStores {
     return tokens;
   }
 
-  /** {@code unshare} leaves a file, because it may find no running master. */
+  /**
+   * Also revokes tokens after {@code unshare}, which writes a file in case no master is running.
+   */
   private void refresh(TokenRows tokens) {
     tokens.refresh();
     File ended = config.home().resolve("sharing-ended").toFile();

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.commons.io.function.IOFunction;
 
 /** Reads stored files, such as models. Blocking; safe for use by any thread. */
 @FunctionalInterface
@@ -13,13 +14,8 @@ public interface StoredFiles {
   /** Writes a file, each part verified; returns false if it does not exist. */
   boolean copyTo(String id, OutputStream out) throws IOException;
 
-  @FunctionalInterface
-  interface FileUse<T> {
-    T apply(Path file) throws IOException;
-  }
-
   /** Uses a temporary copy, so that a large file takes no memory. Empty if it does not exist. */
-  default <T> Optional<T> withCopy(String id, FileUse<T> use) throws IOException {
+  default <T> Optional<T> withCopy(String id, IOFunction<Path, T> use) throws IOException {
     Path copy = Files.createTempFile("trainyard-model", ".zip");
     try {
       try (OutputStream out = Files.newOutputStream(copy)) {

@@ -27,8 +27,7 @@ record AnswerChoice(TrainingData data) {
 
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     boolean open =
-        data.kind().wholeTablePredictor().isEmpty()
-            && !given.values().containsKey(HyperparameterCatalog.ANSWER.key());
+        data.kind().wholeTablePredictor().isEmpty() && !given.has(HyperparameterCatalog.ANSWER);
     return open
             && LabelType.of(data.manifest())
                 .numberScale()

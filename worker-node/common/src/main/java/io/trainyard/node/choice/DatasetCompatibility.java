@@ -60,7 +60,16 @@ public final class DatasetCompatibility {
     checkAugmentation(spec, data);
   }
 
-  /** Another model type is refused with its shape. */
+  static boolean accepts(TrainingSpec spec, TrainingData data) {
+    try {
+      check(spec, data);
+      return true;
+    } catch (TrainyardException refused) {
+      return false;
+    }
+  }
+
+  /** Checks only an MLP; {@link #checkShape} refuses the other model types. */
   private static void checkDetector(TrainingSpec spec, Encoder required, LabelType label) {
     if (spec.model() == ModelType.MLP
         && !Encoder.of(spec.hyperparameters()).equals(Optional.of(required))) {

@@ -65,9 +65,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
 
   /** Returns the usual encoder, or else one that takes such items. */
   private Optional<Encoder> best() {
-    return Stream.concat(
-            data.kind().advice(data.view(), data.manifest(), cluster::workers).encoders().stream(),
-            encoders())
+    return Stream.concat(data.advice(cluster).encoders().stream(), encoders())
         .filter(Encoder::isTunable)
         .filter(data::fits)
         .findFirst();

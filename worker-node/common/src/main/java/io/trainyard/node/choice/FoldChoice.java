@@ -42,7 +42,7 @@ public record FoldChoice(TrainingData data) {
         || data.kind().folds() == ModelKind.Folds.NEVER
         || isLarge(data.manifest())
         || effective.fineTunes()
-        || given.values().containsKey(HyperparameterCatalog.FOLDS.key())) {
+        || given.has(HyperparameterCatalog.FOLDS)) {
       return chosen;
     }
     long folds = usual(data.manifest(), data.layout(chosen.model(), effective));

@@ -30,7 +30,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   private Recommendation model(GivenSettings given) {
     Optional<Encoder> required = data.kind().requiredEncoder();
     if (required.isPresent()) {
-      ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
+      ModelAdvice advice = data.advice(cluster);
       return detector(CodedReason.of(advice.reason(), advice.values().toArray()), given);
     }
     Optional<Encoder> wanted = given.encoderInFront();
@@ -43,7 +43,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
       return forSetting(needed.get(), HyperparameterCatalog.LAYERS.key(), given);
     }
     // Busy workers count, too, so that the next run gets the same encoder and its embeddings.
-    ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
+    ModelAdvice advice = data.advice(cluster);
     boolean recipe = given.wantsTabularRecipe() || (given.hasRecipe() && data.hasPicturesOfTable());
     Recommendation network =
         recipe && advice.approach() != ModelAdvice.Approach.TABULAR_RECIPE
@@ -145,7 +145,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
 
   /** The sentence gets the model type as its first value. */
   private Recommendation fromScratch(GivenSettings given, ReasonCode why, Object... moreValues) {
-    ModelType model = ModelSuitability.of(data).get(0).model();
+    ModelType model = data.modelDefaults().get(0).model();
     Object[] values = Stream.concat(Stream.of(model.name()), Stream.of(moreValues)).toArray();
     Recommendation chosen =
         recommend(model, data.defaults(model, given), CodedReason.of(why, values));

@@ -5,7 +5,6 @@ import static io.trainyard.node.choice.DatasetCompatibility.invalid;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -43,7 +42,7 @@ public record RunSettings(ClusterResources cluster) {
     Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);
     Recommendation usual =
         new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
-    List<ModelDefaultsView> models = ModelSuitability.of(data);
+    List<ModelDefaultsView> models = data.modelDefaults();
     TrainingTime time = TrainingTime.on(data, cluster);
     Recommendation best =
         models.get(0).hyperparameters() == null
@@ -129,10 +128,8 @@ public record RunSettings(ClusterResources cluster) {
 
   /** Adds the epochs that {@link #fitToFreeComputers} adds, to a run that is not checked yet. */
   public TrainingSpec withSharedEpochs(TrainingSpec spec, GivenSettings given, TrainingData data) {
-    try {
-      DatasetCompatibility.check(spec, data);
-    } catch (TrainyardException refusal) {
-      return spec; // It has no time, and the caller's own check reports why.
+    if (!DatasetCompatibility.accepts(spec, data)) {
+      return spec; // Its time cannot be estimated. The caller's own check reports why.
     }
     SharedEpochs epochs = new SharedEpochs(data, TrainingTime.on(data, cluster).forRun(spec));
     return explained(spec, run -> epochs.addTo(run, given));

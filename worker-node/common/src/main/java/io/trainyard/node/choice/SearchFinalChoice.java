@@ -22,7 +22,7 @@ public record SearchFinalChoice(RunSettings settings, TrainingData data) {
   /** Returns empty if the default run needs an encoder that is neither stored nor requested. */
   public Optional<SearchFinal> of(SearchRequest request, SearchSpec search) {
     ClusterResources cluster = settings.cluster();
-    ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
+    ModelAdvice advice = data.advice(cluster);
     if (!request.leavesModelOpen()
         && !advice.encoders().isEmpty()
         && !cluster.isStored(advice.encoders().get(0))) {

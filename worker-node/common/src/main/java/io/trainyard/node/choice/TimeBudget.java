@@ -2,7 +2,6 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.TimeText;
@@ -69,7 +68,9 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
       TrainingSpec larger = longest(standard, recipe, seconds);
       if (effectiveEpochs(larger) >= recipe.minEpochs()
           && seconds(larger) <= seconds
-          && isAllowed(larger)) {
+
+          // A wide network may not fit into the memory of a worker.
+          && DatasetCompatibility.accepts(larger, data)) {
         chosen = larger;
       }
     }
@@ -105,7 +106,7 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
     return settings.epochs() / new SharedEpochs(data, time).factor(run.model(), settings);
   }
 
-  /** An estimate deserves no more digits. */
+  /** Rounds up coarsely, because the time is only an estimate. */
   private static long rounded(double seconds) {
     long unit = seconds < 120 ? 10 : seconds < 1200 ? 60 : seconds < 7200 ? 300 : 1800;
     long rounded = unit * (long) Math.ceil(seconds / unit);
@@ -126,16 +127,6 @@ public record TimeBudget(TrainingData data, TrainingTime time) {
       }
     }
     return longest;
-  }
-
-  /** A wide network may not fit into the memory of a worker. */
-  private boolean isAllowed(TrainingSpec run) {
-    try {
-      DatasetCompatibility.check(run, data);
-      return true;
-    } catch (TrainyardException refused) {
-      return false;
-    }
   }
 
   /** The choice was made for the standard run. */

@@ -6,11 +6,13 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.contract.run.TrainingSpec;
@@ -19,12 +21,14 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.SplitEncoder;
+import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -195,6 +199,10 @@ public record TrainingData(
     return new ItemShape(view.itemShape());
   }
 
+  ModelAdvice advice(ClusterResources cluster) {
+    return kind().advice(view, manifest, cluster::workers);
+  }
+
   ModelKind kind() {
     return ModelKinds.ofDataset(manifest);
   }
@@ -205,5 +213,26 @@ public record TrainingData(
     // The name alone will mean a later version.
     return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())
         .withPredict(label);
+  }
+
+  /** Returns the defaults of each model type: the best first, and those that cannot train last. */
+  List<ModelDefaultsView> modelDefaults() {
+    return ModelType.mostAccurateFirst().stream()
+        .map(this::describe)
+        .sorted(Comparator.comparing(defaults -> defaults.hyperparameters() == null))
+        .toList();
+  }
+
+  private ModelDefaultsView describe(ModelType model) {
+    try {
+      Hyperparameters defaults = defaults(model);
+      checkTrainable(model, defaults);
+      if (kind().folds() == ModelKind.Folds.ALWAYS) {
+        defaults = new FoldChoice(this).addTo(model, defaults, GivenSettings.NONE, defaults);
+      }
+      return new ModelDefaultsView(model, defaults, null, null);
+    } catch (TrainyardException e) {
+      return new ModelDefaultsView(model, null, e.problem().detail(), e.problem().codedReason());
+    }
   }
 }

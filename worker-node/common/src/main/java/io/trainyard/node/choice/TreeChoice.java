@@ -21,8 +21,7 @@ record TreeChoice(TrainingData data) {
   private static final int MAX_CLASSES = 50;
 
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
-    return given.values().containsKey(HyperparameterCatalog.TREES.key())
-            || !fit(chosen.hyperparameters())
+    return given.has(HyperparameterCatalog.TREES) || !fit(chosen.hyperparameters())
         ? chosen
         : FoldChoice.with(
             chosen, HyperparameterCatalog.TREES, true, CodedReason.of(ReasonCode.GROWS_TREES));

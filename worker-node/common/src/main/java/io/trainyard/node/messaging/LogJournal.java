@@ -48,7 +48,7 @@ public final class LogJournal implements Journal, AutoCloseable {
   private final RecordLog log;
   private final LogReader reader;
   private final Thread thread;
-  private final List<Journal.Listener> listeners = new CopyOnWriteArrayList<>();
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final JournalOffsetWaiters waiters = new JournalOffsetWaiters();
   private final AtomicLong skippedRecords = new AtomicLong();
   private final CompletableFuture<RunRegistry> caughtUp = new CompletableFuture<>();

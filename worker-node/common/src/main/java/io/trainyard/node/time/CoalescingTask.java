@@ -60,7 +60,7 @@ public final class CoalescingTask {
             () -> runLogged(task), first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private static void runLogged(Runnable task) {
+  static void runLogged(Runnable task) {
     try {
       task.run();
     } catch (RuntimeException e) {

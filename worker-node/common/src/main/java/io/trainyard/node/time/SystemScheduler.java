@@ -27,17 +27,11 @@ public final class SystemScheduler implements MonotonicTimer, AutoCloseable {
   @Override
   public void after(Duration delay, Runnable task) {
     try {
-      var unused = thread.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+      var unused =
+          thread.schedule(
+              () -> CoalescingTask.runLogged(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
       LOG.debug("the timer is closed; the task does not run");
-    }
-  }
-
-  private static void run(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException e) {
-      LOG.error("a timed task failed", e);
     }
   }
 

@@ -20,6 +20,11 @@ public record FreeDiskCheck(Path folder, long minFreeBytes, IOFunction<Path, Lon
 
   public static final long DEFAULT_MIN_FREE_BYTES = 2_000_000_000;
 
+  public static FreeDiskCheck of(Path folder, long minFreeBytes) {
+    // FileStore needs a mount point, which does not exist after a chroot.
+    return new FreeDiskCheck(folder, minFreeBytes, of -> of.toFile().getUsableSpace());
+  }
+
   /** Creates the folder if necessary; throws INSUFFICIENT_STORAGE if too little space is free. */
   public void check() {
     check(minFreeBytes, ReasonCode.DISK_FULL);
@@ -56,10 +61,5 @@ public record FreeDiskCheck(Path folder, long minFreeBytes, IOFunction<Path, Lon
     check();
     return new TrainyardException(
         ErrorCode.INVALID_DATASET, "The files cannot be read: " + cause.getMessage(), cause);
-  }
-
-  public static FreeDiskCheck of(Path folder, long minFreeBytes) {
-    // FileStore needs a mount point, which does not exist after a chroot.
-    return new FreeDiskCheck(folder, minFreeBytes, of -> of.toFile().getUsableSpace());
   }
 }

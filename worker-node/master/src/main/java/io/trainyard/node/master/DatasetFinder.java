@@ -85,11 +85,17 @@ record DatasetFinder(Datasets datasets) {
   }
 
   /**
-   * Refuses a run whose embeddings would fill the disk. Only those of a detector are that large.
+   * Refuses a run that does not fit its dataset, or whose embeddings would fill the disk. Only
+   * those of a detector are that large.
    */
-  void checkRoom(TrainingSpec run, TrainingData data) {
-    data.requiredEmbedding(run)
-        .ifPresent(embedding -> datasets.checkRoomFor(data.manifest(), embedding));
+  void check(TrainingSpec run, Found found) {
+    found.check(run);
+    found
+        .stored()
+        .ifPresent(
+            data ->
+                data.requiredEmbedding(run)
+                    .ifPresent(embedding -> datasets.checkRoomFor(data.manifest(), embedding)));
   }
 
   /** Returns what MNIST will be once it is stored, so that runs that wait for it can be checked. */

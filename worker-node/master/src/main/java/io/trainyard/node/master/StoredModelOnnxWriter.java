@@ -18,10 +18,12 @@ import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.stored.StoredItems;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +110,7 @@ public record StoredModelOnnxWriter(
     return counts.rareFeatures();
   }
 
-  private <T> T withFile(String modelId, StoredFiles.FileUse<T> use) throws IOException {
+  private <T> T withFile(String modelId, IOFunction<Path, T> use) throws IOException {
     return files.withCopy(modelId, use).orElseThrow(() -> ModelService.fileMissing(modelId));
   }
 }

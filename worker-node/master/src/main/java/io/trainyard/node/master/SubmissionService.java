@@ -153,7 +153,9 @@ public final class SubmissionService {
     return priority == null || priority == 0 ? spec : List.of(spec, priority);
   }
 
-  /** An earlier version has hashed the same request without the marks. */
+  /**
+   * Removes the marks of {@link LayerSettings}, which the stored hashes of earlier versions lack.
+   */
   private static TrainingSpec unmarked(TrainingSpec spec) {
     Hyperparameters all = spec.hyperparameters();
     Map<String, Object> rest = LayerSettings.unmarked(all.additional());
@@ -201,8 +203,10 @@ public final class SubmissionService {
         List.of(parent, body),
         () -> {
           NewRun derived = newRun.apply(requireRun(parent.runId()));
-          return checked(
-              derived, datasets.find(derived.spec().training().dataset(), /* needed= */ false));
+          TrainingSpec spec = derived.spec().training();
+          DatasetFinder.Found known = datasets.find(spec.dataset(), /* needed= */ false);
+          datasets.check(spec, known);
+          return derived.on(known);
         });
   }
 
@@ -287,8 +291,7 @@ public final class SubmissionService {
             || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
     DatasetFinder.Found known = datasets.find(request.datasetOrDefault(), needsDefaults);
     TrainingSpec spec = complete(model, request, known);
-    known.check(spec);
-    known.stored().ifPresent(data -> datasets.checkRoom(spec, data));
+    datasets.check(spec, known);
     TrainingSpec timed =
         known
             .stored()
@@ -309,12 +312,5 @@ public final class SubmissionService {
         request,
         GivenSettings.of(request),
         (timed ? known.expected() : known.stored()).orElse(null));
-  }
-
-  private NewRun checked(NewRun run, DatasetFinder.Found known) {
-    TrainingSpec spec = run.spec().training();
-    known.check(spec);
-    known.stored().ifPresent(data -> datasets.checkRoom(spec, data));
-    return run.on(known);
   }
 }

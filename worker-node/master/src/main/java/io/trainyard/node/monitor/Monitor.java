@@ -44,7 +44,7 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
   private @Nullable Memory memory;
   private boolean closed;
 
-  /** Refusals have a log of their own, so that many of them push out nothing else. */
+  /** Refused requests have their own log, so that a flood of them displaces no other events. */
   private record Memory(
       LoadRecorder load,
       EventLog events,
@@ -143,7 +143,7 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
         .list();
   }
 
-  /** What people do leaves room for the events of the services. */
+  /** Limits the events of people, so that they do not displace those of the services. */
   @Override
   public EventList events() {
     Instant from = clock.instant().minus(Duration.ofHours(EventList.MAX_HOURS));

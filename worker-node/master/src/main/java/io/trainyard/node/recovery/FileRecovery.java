@@ -129,7 +129,7 @@ final class FileRecovery {
     return new CorruptBlobException(id, "it is not there");
   }
 
-  /** One damaged file must not keep the others from coming back. An outage is no loss. */
+  /** Notes a damaged file as lost, so that the others are still recovered. Rethrows outages. */
   private void attempt(String what, IORunnable step) {
     try {
       step.run();

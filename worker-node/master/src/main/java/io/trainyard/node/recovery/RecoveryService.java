@@ -40,7 +40,7 @@ public final class RecoveryService implements Recovery {
   private final InstantSource clock;
   private final Instant startedAt;
 
-  /** Records are lost between two starts, so a master that misses none need not look again. */
+  /** Records get lost only while the master is down, so one search without a result is enough. */
   private volatile boolean allListed;
 
   /**
@@ -108,7 +108,7 @@ public final class RecoveryService implements Recovery {
     return count(deleted, manifests, fragments, histories);
   }
 
-  /** Chunks come last, because a manifest that stays keeps its own. */
+  /** Deletes chunks last, because those of a manifest that could not be deleted must stay. */
   private List<BlobRecord> delete(List<BlobRecord> found) {
     // Throws if the manifest of a listed dataset is lost: any chunk could be one of its own.
     Set<String> kept = new HashSet<>(catalog.referencedBlobs());

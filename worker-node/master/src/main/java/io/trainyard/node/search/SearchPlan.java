@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides what a master appends for the searches. A pure function of the run registry and the free
- * workers, so several masters do not disturb each other, and a new one goes on.
+ * workers, so several masters do not disturb each other, and a restarted master continues the
+ * searches.
  */
 public record SearchPlan(RunRegistry registry, Capacity capacity) {
 
@@ -148,7 +149,7 @@ public record SearchPlan(RunRegistry registry, Capacity capacity) {
     Map<String, Long> slots = registry.countOnWorkers();
     return Comparator.<Search>comparingLong(search -> slots.getOrDefault(search.person(), 0L))
         .thenComparingLong(search -> registry.queued().lastTurn(search.person()))
-        .thenComparingLong(search -> countOnWorkers(search));
+        .thenComparingLong(this::countOnWorkers);
   }
 
   private long countOnWorkers(Search search) {
@@ -158,7 +159,7 @@ public record SearchPlan(RunRegistry registry, Capacity capacity) {
         .count();
   }
 
-  /** Trials that have begun go on before new ones start. */
+  /** Paused trials are resumed before new ones start. */
   private Optional<RunEvent> next(Search search) {
     if (search.phase() != Phase.RUNNING && search.phase() != Phase.FINISHING) {
       return Optional.empty();

@@ -50,7 +50,7 @@ public record Importer(Journal journal, ImportDestination destination) {
       for (String id : export.index().datasets()) {
         datasets.add(readDataset(export, id));
       }
-      // A version joins its name only next to one that is there.
+      // A version gets the name of its dataset only if the previous or next version is stored.
       datasets.sort(Comparator.comparingInt(ImportableDataset::versionNumber));
       List<CheckedRun> runs = new ArrayList<>();
       Set<Encoder> encoders = EnumSet.noneOf(Encoder.class);

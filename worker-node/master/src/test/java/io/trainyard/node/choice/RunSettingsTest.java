@@ -126,7 +126,7 @@ class RunSettingsTest {
     assertThat(run(ModelType.LSTM, data, Map.of()).hyperparameters().folds()).isEqualTo(5);
     assertThat(run(ModelType.LSTM, data, Map.of("folds", 1)).hyperparameters().folds()).isOne();
     assertThat(kind(run(null, data, Map.of("encoder", "none")))).isEqualTo("LSTM");
-    assertThat(ModelSuitability.of(data).get(1).hyperparameters())
+    assertThat(data.modelDefaults().get(1).hyperparameters())
         .isEqualTo(run(ModelType.LSTM, data, Map.of()).hyperparameters());
   }
 

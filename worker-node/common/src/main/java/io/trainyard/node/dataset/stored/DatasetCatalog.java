@@ -41,7 +41,9 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
   /** The source of an imported copy is this text and the id of its original. */
   public static final String COPY_OF = "copy of ";
 
-  /** A restored record does not say that it is a script's file, which can have gigabytes. */
+  /**
+   * Scripts' files have the same blob kind and can be huge; a restored record does not mark them.
+   */
   private static final int MAX_MANIFEST_BYTES = 32 << 20;
 
   /** Returns all datasets, the newest first. */

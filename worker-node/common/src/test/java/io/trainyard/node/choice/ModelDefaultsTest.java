@@ -9,10 +9,10 @@ import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import org.junit.jupiter.api.Test;
 
-class ModelSuitabilityTest {
+class ModelDefaultsTest {
   @Test
   void tellsWithACodeWhyAModelTypeCannotLearnATable() {
-    assertThat(ModelSuitability.of(ExampleData.table(100)))
+    assertThat(ExampleData.table(100).modelDefaults())
         .filteredOn(known -> known.reason() != null)
         .extracting(ModelDefaultsView::model, ModelDefaultsView::codedReason)
         .containsExactlyInAnyOrder(
@@ -22,7 +22,7 @@ class ModelSuitabilityTest {
 
   @Test
   void namesTheSmallestPictures() {
-    assertThat(ModelSuitability.of(ExampleData.pictures(100, 4, 1)))
+    assertThat(ExampleData.pictures(100, 4, 1).modelDefaults())
         .filteredOn(known -> known.model() == ModelType.CNN)
         .extracting(ModelDefaultsView::codedReason)
         .containsExactly(CodedReason.of(ReasonCode.MODEL_PICTURES_TOO_SMALL, "32,64", 10));
