@@ -11,7 +11,7 @@ class Estimate:
     `metric` is "accuracy", from 0 to 1, or "error": the mean absolute error in the unit of the
     label. `low` and `high` are the 95 % interval, and `baseline` is the score of always guessing
     the most frequent class or the median. `verdict` says it in the words of the command line, and
-    is what `print` and a notebook show; masters up to version 0.2.0 send none.
+    is what `print` and a notebook show.
 
     For tags, `metric` is "f1": the micro F1, from 0 to 1. `recall` is the share of the true tags
     that are found, and `precision` the share of the given tags that are right.

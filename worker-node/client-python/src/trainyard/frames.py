@@ -119,7 +119,7 @@ def of_records(records: list[Json]) -> pd.DataFrame:
     frame.columns = pd.Index([re.sub("([A-Z])", r"_\1", name).lower() for name in frame.columns])
     for name in frame.columns:
         if name in ("at", "since") or name.endswith("_at"):
-            # A newer master may have other values under such a name, such as a metric.
+            # A script may log a metric or a setting under such a name.
             if pd.api.types.is_numeric_dtype(frame[name]):
                 continue
             with contextlib.suppress(ValueError):

@@ -133,9 +133,6 @@ def _step(run: Json) -> Step:
         return f"run {run['runId']}: {run['reason']}", int(run["state"] == "SUCCEEDED"), 1
     if encoding := progress.get("encoding"):
         return f"run {run['runId']}: encoding", encoding["items"], encoding["totalItems"]
-    if not {"epoch", "epochs", "iteration", "totalIterations"} <= progress.keys():
-        # A kind of run that only a newer master knows.
-        return f"run {run['runId']}: {progress}", 0, 0
     text = f"run {run['runId']}: epoch {progress['epoch']} of {progress['epochs']}"
     if "loss" in progress:
         text += f", loss {float(progress['loss']):.4f}"

@@ -345,7 +345,7 @@ class ArchitectureTest {
   @ArchTest
   static void onlyTheListsOfKindsTestWhichKindOfDataTheyHave(JavaClasses all) {
     assertThat(KindRule.filesThatTestTheKind(all))
-        .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelKinds");
+        .containsExactly("DataKinds", "Hyperparameters", "KindViews", "ModelKinds");
   }
 
   /** Other code lets the label's type, target or presenter do the work. */

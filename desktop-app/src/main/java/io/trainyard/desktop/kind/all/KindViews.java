@@ -62,7 +62,7 @@ public final class KindViews {
 
   /** The view for the kind that a dataset or the preview of an upload names. */
   public static KindView of(String manifestKind) {
-    return of(DatasetKind.named(manifestKind).orElseThrow());
+    return of(DatasetKind.named(manifestKind));
   }
 
   private static KindView of(DatasetKind kind) {

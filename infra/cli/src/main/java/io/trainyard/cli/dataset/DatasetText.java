@@ -79,19 +79,16 @@ public final class DatasetText {
   static String item(String kind, List<Integer> shape, @Nullable Integer columns) {
     String numbers = shape.stream().map(String::valueOf).collect(Collectors.joining(" x "));
     return columns == null
-        ? DatasetKind.named(kind)
-            .flatMap(known -> known.describeItem(shape))
-            .orElse(numbers + " numbers")
+        ? DatasetKind.named(kind).describeItem(shape).orElse(numbers + " numbers")
         : QuantityFormat.count(columns, "column") + " to learn from";
   }
 
   /** Returns empty if the items of this kind are the user's own. */
   static Optional<String> examples(String kind, long items) {
-    return DatasetKind.named(kind)
-        .filter(DatasetKind::makesExamples)
-        .map(
-            made ->
-                QuantityFormat.count(items) + " examples for the network, made from the history");
+    return DatasetKind.named(kind).makesExamples()
+        ? Optional.of(
+            QuantityFormat.count(items) + " examples for the network, made from the history")
+        : Optional.empty();
   }
 
   /** The word before a sentence of an import. */

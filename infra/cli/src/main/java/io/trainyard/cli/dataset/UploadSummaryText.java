@@ -29,7 +29,7 @@ final class UploadSummaryText {
 
   private UploadSummaryText(UploadPreview preview) {
     this.preview = preview;
-    this.axes = DatasetKind.named(preview.kind()).flatMap(DatasetKind::axes);
+    this.axes = DatasetKind.named(preview.kind()).axes();
   }
 
   /**

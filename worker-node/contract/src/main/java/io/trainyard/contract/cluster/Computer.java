@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param roundTripMillis how long the worker's last heartbeat took to a Kafka broker and back; null
  *     before the first
- * @param threads the most that compute at a time, for all its workers together; null from workers
- *     of earlier versions
- * @param load null from those, too, and in the first seconds of a worker
- * @param work of this worker since its heartbeat before; null from earlier versions
+ * @param threads the most that compute at a time, for all its workers together
+ * @param load null in the first seconds of a worker
+ * @param work of this worker since its previous heartbeat
  * @param scripts null if it has no GPU and allows no scripts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

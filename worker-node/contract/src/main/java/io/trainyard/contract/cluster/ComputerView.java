@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code TRAINING}, {@code HELPING}, {@code IDLE} or {@code LOST}
  * @param runId the run that it trains or helps with
  * @param idleReason {@code NO_RUN}; {@code ENOUGH_WORKERS} if all active runs have the workers that
- *     they asked for; {@code NO_GAIN} if it would make none of them faster; or from 0.7.0 on
- *     another reason of {@link io.trainyard.contract.run.ComputerWork#released}
+ *     they asked for; {@code NO_GAIN} if it would make none of them faster; or another reason of
+ *     {@link io.trainyard.contract.run.ComputerWork#released}
  * @param threads the most that compute at a time
  * @param linkMegabits per second; null until it has exchanged a large message with another computer
  * @param helpedRuns how many of the stored runs it has helped with

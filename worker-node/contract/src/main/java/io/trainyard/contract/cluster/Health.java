@@ -42,7 +42,8 @@ public record Health(
    *
    * @param latencyMillis duration of the check; null if the service did not answer
    * @param why the reason if it is not UP, and what that means for runs; or why it is not needed
-   * @param codedReasons the same as {@code why}, for other languages; null from older nodes
+   * @param codedReasons the same as {@code why}, for other languages; null if only the sentence
+   *     explains it
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Dependency(

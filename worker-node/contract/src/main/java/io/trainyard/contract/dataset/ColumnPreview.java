@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param lowest the lowest number or date, as text; null for words
  * @param highest the highest number or date, as text; null for words
  * @param example a value from one of the first rows
- * @param text true if the column is used as text, otherwise null. Its use is then CATEGORY, because
- *     released clients know no other use for words
+ * @param text true if the column is used as text, otherwise null. Its use is then CATEGORY
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ColumnPreview(

@@ -176,9 +176,4 @@ public record DatasetManifest(
   public int chunks() {
     return training.chunks().size() + validation.chunks().size() + test.chunks().size();
   }
-
-  /** Labels that are stored in two bytes are below this number. */
-  public int labelLimit() {
-    return NumberLabel.limit(classes, preparation);
-  }
 }

@@ -255,7 +255,7 @@ public enum ImportNote {
   COLUMN_OF_LABELLING,
   COLUMN_LIKE_ID,
   COLUMN_GROUPS,
-  /** Only older masters say this. */
+  /** Only older datasets have it. */
   COLUMN_LONG_TEXTS,
   COLUMN_DIFFERENT_TEXTS,
   COLUMN_COUNTLESS_TEXTS,
@@ -293,7 +293,7 @@ public enum ImportNote {
   FAULT_LABELS,
   FAULT_NO_TEXT,
   FAULT_NO_PICTURE,
-  /** Only older masters say this. */
+  /** Only older datasets have it. */
   FAULT_HEIC,
   FAULT_NO_CONVERTER,
   FAULT_CUT_OFF,

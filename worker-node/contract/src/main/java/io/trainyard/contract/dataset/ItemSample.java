@@ -56,9 +56,7 @@ public record ItemSample(
     return ItemSample.of(label, Base64.getEncoder().encodeToString(png), null);
   }
 
-  /**
-   * It has no values, but an empty list of them, which released clients expect without a picture.
-   */
+  /** Like every sample without a picture, it has a list of values, which is empty. */
   public static ItemSample clip(String label, byte[] wav) {
     String file = Base64.getEncoder().encodeToString(wav);
     return new ItemSample(label, null, List.of(), null, null, null, null, null, file, null);

@@ -31,11 +31,6 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
     return preparation == null ? null : preparation.numberLabel();
   }
 
-  /** Labels that are stored in two bytes are below this number. */
-  public static int limit(int classes, @Nullable Preparation preparation) {
-    return of(preparation) == null ? classes : LEVELS;
-  }
-
   /** A value as the user wrote it; that of a level without the digits that a level lacks. */
   public String textOf(double value) {
     BigDecimal exact = BigDecimal.valueOf(value).stripTrailingZeros();

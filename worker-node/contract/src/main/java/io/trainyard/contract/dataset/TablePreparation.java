@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param classColumn name of the column with the classes; null if it is not known
  * @param delimiter the character between the cells; null for a workbook, and in older preparations
  * @param texts the columns of sentences, which an item holds behind its numbers. They are not among
- *     the inputs, because released clients know only two kinds of those
+ *     the inputs
  * @param numberLabel set if the label is a number, which counts as one class with the name of its
  *     column
  * @param tagLabel set if the label is tags

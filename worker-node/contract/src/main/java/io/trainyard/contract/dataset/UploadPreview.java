@@ -52,7 +52,6 @@ public record UploadPreview(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BoxLabel boxLabel) {
   public static final int FAULTS_SHOWN = 20;
 
-  /** {@code tableColumns} is null in the answer of an older master. */
   public UploadPreview {
     itemShape = List.copyOf(itemShape);
     columns = List.copyOf(columns);
@@ -60,8 +59,7 @@ public record UploadPreview(
     firstFaults = List.copyOf(firstFaults);
     warnings = List.copyOf(warnings);
     samples = List.copyOf(samples);
-    // Older JSON lacks these two.
-    tableColumns = tableColumns == null ? List.of() : List.copyOf(tableColumns);
+    tableColumns = List.copyOf(tableColumns);
     dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
   }
 

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /**
  * A reason that clients can word in the language of their users.
  *
- * @param code the name of a {@link ReasonCode}. A newer node may send one that this version does
- *     not know; then use the sentence beside it
+ * @param code the name of a {@link ReasonCode}. An imported run can have any code; if it is
+ *     unknown, use the sentence beside it
  * @param values what the text contains, in the order that the code defines
  */
 public record CodedReason(String code, List<Object> values) {

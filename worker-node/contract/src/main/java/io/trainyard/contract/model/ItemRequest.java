@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemRequest(
-    @JsonDeserialize(using = RowCellsDeserializer.class)
-        @Nullable Map<String, @Nullable Object> row,
-    @JsonDeserialize(using = ItemValuesDeserializer.class) @Nullable List<@Nullable Object> item) {
+    @JsonDeserialize(using = ItemJson.Row.class) @Nullable Map<String, @Nullable Object> row,
+    @JsonDeserialize(using = ItemJson.Values.class) @Nullable List<@Nullable Object> item) {
   public ItemRequest {
     if ((row == null) == (item == null)) {
       throw TrainyardException.ofField(

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What keeps the computers that share a run from being faster just now.
  *
- * @param code {@code LINK}, {@code SLOW_COMPUTER} or {@code DATA}. Later versions may add codes,
- *     which a client shows as they are
+ * @param code {@code LINK}, {@code SLOW_COMPUTER} or {@code DATA}
  * @param computer the computer concerned; null if it is not a single one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

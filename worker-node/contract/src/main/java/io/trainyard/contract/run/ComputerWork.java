@@ -11,10 +11,9 @@ import org.jspecify.annotations.Nullable;
  *     own computer, and for rounds with a fixed number of workers
  * @param linkMegabits per second, as the messages of rounds went, latency included
  * @param released why it does not help now, or did not at the end: {@code SLOW_LINK}, {@code
- *     NO_GAIN} or {@code UNRELIABLE}; from 0.7.0 on also {@code ENOUGH_COMPUTERS} or {@code
- *     SHORT_RUN}
+ *     NO_GAIN}, {@code UNRELIABLE}, {@code ENOUGH_COMPUTERS} or {@code SHORT_RUN}
  * @param failure why it counts as {@code UNRELIABLE}: {@code LATE}, {@code INCOMPLETE}, {@code
- *     NOT_FINITE}, {@code HIGH_LOSS} or {@code LARGE_CHANGE}; null before 0.6.0
+ *     NOT_FINITE}, {@code HIGH_LOSS} or {@code LARGE_CHANGE}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ComputerWork(

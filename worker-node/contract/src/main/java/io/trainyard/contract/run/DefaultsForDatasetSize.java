@@ -38,8 +38,7 @@ final class DefaultsForDatasetSize {
     return of(model, dataset, /* table= */ true);
   }
 
-  /** Returns the defaults for pictures, and for other items without defaults of their own. */
-  static Hyperparameters ofItems(ModelType model, DatasetView dataset) {
+  static Hyperparameters ofPictures(ModelType model, DatasetView dataset) {
     return of(model, dataset, /* table= */ false);
   }
 
@@ -64,7 +63,7 @@ final class DefaultsForDatasetSize {
    * Pixels are all positive, so the first steps of Adam move a dense layer's sums in proportion to
    * their number. With the usual rate, the loss of an MLP on photos explodes.
    */
-  static double learningRate(ModelType model, List<Integer> itemShape) {
+  private static double learningRate(ModelType model, List<Integer> itemShape) {
     double usual = model.defaults.learningRate();
     double inputs = itemShape.stream().mapToDouble(side -> side).reduce(1, (a, b) -> a * b);
     return model == ModelType.MLP && inputs > INPUTS_AT_USUAL_RATE

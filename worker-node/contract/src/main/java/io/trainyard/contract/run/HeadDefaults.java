@@ -38,7 +38,7 @@ final class HeadDefaults {
   }
 
   /** The embeddings of all clips share most of their length, so smaller steps do better. */
-  static Hyperparameters ofSounds(ModelType model, DatasetView dataset) {
+  static Hyperparameters ofSounds(DatasetView dataset) {
     return of(dataset.trainingItems(), dataset.classes(), RATE_FOR_SOUNDS, ITERATIONS_FOR_SOUNDS);
   }
 

@@ -5,6 +5,7 @@ import static io.trainyard.contract.run.HyperparameterDefinition.Group.BASIC;
 import static io.trainyard.contract.run.HyperparameterDefinition.Group.LEARNING;
 import static io.trainyard.contract.run.HyperparameterDefinition.Group.NETWORK;
 import static io.trainyard.contract.run.HyperparameterDefinition.Group.STOPPING;
+import static io.trainyard.contract.run.HyperparameterDefinition.of;
 import static java.util.function.Predicate.not;
 
 import io.trainyard.contract.dataset.LabelKind;
@@ -24,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All hyperparameters, in the order in which users see them. The texts are in {@code
@@ -32,31 +36,32 @@ import java.util.stream.Stream;
  */
 public final class HyperparameterCatalog {
   private static final List<HyperparameterDefinition<?>> DECLARED = new ArrayList<>();
+  private static final Predicate<LabelKind> WITHOUT_BOXES = not(LabelKind::hasBoxes);
 
   public static final HyperparameterDefinition<Long> EPOCHS =
       declare(
-          new HyperparameterDefinition.Builder<>(
+          of(
               "epochs",
               BASIC,
               new WholeNumber(1, Hyperparameters.MAX_EPOCHS),
               model -> (long) model.defaults.epochs()));
   public static final HyperparameterDefinition<Long> BATCH_SIZE =
       declare(
-          new HyperparameterDefinition.Builder<>(
+          of(
               "batchSize",
               BASIC,
               new WholeNumber(1, Hyperparameters.LARGEST_BATCH),
               model -> (long) model.defaults.batchSize()));
   public static final HyperparameterDefinition<Double> LEARNING_RATE =
       declare(
-          new HyperparameterDefinition.Builder<>(
+          of(
               "learningRate",
               BASIC,
               new DecimalNumber(0, false, Hyperparameters.HIGHEST_LEARNING_RATE),
               model -> model.defaults.learningRate()));
   public static final HyperparameterDefinition<Long> SEED =
       declare(
-          new HyperparameterDefinition.Builder<>(
+          of(
               "seed",
               BASIC,
               new WholeNumber(Long.MIN_VALUE, Long.MAX_VALUE),
@@ -64,48 +69,40 @@ public final class HyperparameterCatalog {
 
   public static final HyperparameterDefinition<String> ENCODER =
       declare(
-          new HyperparameterDefinition.Builder<>(
+          of(
               "encoder",
               NETWORK,
               new Choice(
                   Stream.concat(
                           Stream.of(Encoder.NONE), Stream.of(Encoder.values()).map(Encoder::key))
                       .toList()),
-              model -> model == ModelType.MLP ? Encoder.NONE : null));
+              forMlp(Encoder.NONE)));
   public static final HyperparameterDefinition<Boolean> FINE_TUNE =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-                  "fineTune", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null)
-              .onlyFor(not(LabelKind::hasBoxes)));
+      declare(of("fineTune", NETWORK, new Switch(), forMlp(false)).onlyFor(WITHOUT_BOXES));
   public static final HyperparameterDefinition<String> RECIPE =
       declare(
-          new HyperparameterDefinition.Builder<>(
+          of(
                   "recipe",
                   NETWORK,
                   new Choice(List.of(TabularRecipe.PLAIN, TabularRecipe.NAME)),
-                  model -> model == ModelType.MLP ? TabularRecipe.PLAIN : null)
-              .onlyFor(not(LabelKind::hasBoxes)));
+                  forMlp(TabularRecipe.PLAIN))
+              .onlyFor(WITHOUT_BOXES));
 
   public static final HyperparameterDefinition<Boolean> TREES =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-                  "trees", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null)
-              .onlyFor(LabelKind::isOneValue));
+      declare(of("trees", NETWORK, new Switch(), forMlp(false)).onlyFor(LabelKind::isOneValue));
   public static final HyperparameterDefinition<List<Integer>> UNITS =
       declare(layers("units", 8, 4096));
   public static final HyperparameterDefinition<List<Integer>> FILTERS =
       declare(layers("filters", 5, 512));
   public static final HyperparameterDefinition<String> LAYERS =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-              LayerText.KEY, NETWORK, new HyperparameterType.Layers(), model -> LayerText.AUTO));
+      declare(of(LayerText.KEY, NETWORK, new HyperparameterType.Layers(), model -> LayerText.AUTO));
   public static final HyperparameterDefinition<Long> RESOLUTION =
       declare(
-          new HyperparameterDefinition.Builder<>(
+          of(
                   "resolution",
                   NETWORK,
                   new WholeNumber(Tiles.AS_STORED, Tiles.MAX_RESOLUTION),
-                  model -> model == ModelType.MLP ? Long.valueOf(Tiles.AS_STORED) : null)
+                  forMlp((long) Tiles.AS_STORED))
               .onlyFor(LabelKind::hasBoxes, ReasonCode.SETTING_NEEDS_BOXES));
 
   public static final HyperparameterDefinition<Double> DROPOUT =
@@ -114,9 +111,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<String> OPTIMIZER =
       declare(choice("optimizer", LEARNING, "adam", "adamw", "sgd", "muon"));
   public static final HyperparameterDefinition<Double> ADAMW_FACTOR =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-              "adamwFactor", LEARNING, new DecimalNumber(0, false, 100), model -> 1.0));
+      declare(of("adamwFactor", LEARNING, new DecimalNumber(0, false, 100), model -> 1.0));
 
   public static final HyperparameterDefinition<Double> WEIGHT_DECAY =
       declare(number("weightDecay", LEARNING, 1));
@@ -138,40 +133,28 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<String> GRADIENT =
       declare(choice("gradient", LEARNING, "auto", "exact"));
   public static final HyperparameterDefinition<Long> FOLDS =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-                  "folds", LEARNING, new WholeNumber(1, 20), model -> 1L)
-              .onlyFor(not(LabelKind::hasBoxes)));
+      declare(of("folds", LEARNING, new WholeNumber(1, 20), model -> 1L).onlyFor(WITHOUT_BOXES));
 
   public static final HyperparameterDefinition<Double> SHIFT =
-      declare(number("shift", AUGMENTATION, 0.5).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("shift", AUGMENTATION, 0.5).onlyFor(WITHOUT_BOXES));
   public static final HyperparameterDefinition<Double> ROTATION =
-      declare(number("rotation", AUGMENTATION, 180).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("rotation", AUGMENTATION, 180).onlyFor(WITHOUT_BOXES));
   public static final HyperparameterDefinition<Double> ZOOM =
-      declare(number("zoom", AUGMENTATION, 0.5).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("zoom", AUGMENTATION, 0.5).onlyFor(WITHOUT_BOXES));
   public static final HyperparameterDefinition<Boolean> MIRROR =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-                  "mirror", AUGMENTATION, new Switch(), model -> false)
-              .onlyFor(not(LabelKind::hasBoxes)));
+      declare(of("mirror", AUGMENTATION, new Switch(), model -> false).onlyFor(WITHOUT_BOXES));
   public static final HyperparameterDefinition<Boolean> MIRROR_AVERAGING =
       declare(
-          new HyperparameterDefinition.Builder<>(
-                  "mirrorAveraging", AUGMENTATION, new Switch(), model -> true)
-              .onlyFor(not(LabelKind::hasBoxes)));
+          of("mirrorAveraging", AUGMENTATION, new Switch(), model -> true).onlyFor(WITHOUT_BOXES));
 
   public static final HyperparameterDefinition<Double> BRIGHTNESS =
-      declare(number("brightness", AUGMENTATION, 0.9).onlyFor(not(LabelKind::hasBoxes)));
+      declare(number("brightness", AUGMENTATION, 0.9).onlyFor(WITHOUT_BOXES));
 
   public static final HyperparameterDefinition<String> TIME =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-              "time", STOPPING, new HyperparameterType.Time(), model -> TimeText.STANDARD));
+      declare(of("time", STOPPING, new HyperparameterType.Time(), model -> TimeText.STANDARD));
 
   public static final HyperparameterDefinition<Long> PATIENCE =
-      declare(
-          new HyperparameterDefinition.Builder<>(
-              "patience", STOPPING, new WholeNumber(0, 1000), model -> 0L));
+      declare(of("patience", STOPPING, new WholeNumber(0, 1000), model -> 0L));
   public static final HyperparameterDefinition<String> KEEP =
       declare(choice("keep", STOPPING, "auto", "last", "best"));
 
@@ -202,31 +185,29 @@ public final class HyperparameterCatalog {
     return name.replace("-", "").toLowerCase(Locale.ROOT);
   }
 
-  private static <T> HyperparameterDefinition<T> declare(
-      HyperparameterDefinition.Builder<T> described) {
-    HyperparameterDefinition<T> definition = described.build();
+  private static <T> HyperparameterDefinition<T> declare(HyperparameterDefinition<T> definition) {
     DECLARED.add(definition);
     return definition;
   }
 
   /** Sizes of consecutive layers. */
-  private static HyperparameterDefinition.Builder<List<Integer>> layers(
-      String key, int most, int largest) {
-    return new HyperparameterDefinition.Builder<>(
-        key, NETWORK, new WholeNumbers(most, 1, largest), model -> model.layers.get(key));
+  private static HyperparameterDefinition<List<Integer>> layers(String key, int most, int largest) {
+    return of(key, NETWORK, new WholeNumbers(most, 1, largest), model -> model.layers.get(key));
   }
 
   /** A number that is 0 by default. */
-  private static HyperparameterDefinition.Builder<Double> number(
-      String key, Group group, double max) {
-    return new HyperparameterDefinition.Builder<>(
-        key, group, new DecimalNumber(0, true, max), model -> 0.0);
+  private static HyperparameterDefinition<Double> number(String key, Group group, double max) {
+    return of(key, group, new DecimalNumber(0, true, max), model -> 0.0);
   }
 
   /** The first option is the default. */
-  private static HyperparameterDefinition.Builder<String> choice(
+  private static HyperparameterDefinition<String> choice(
       String key, Group group, String... options) {
-    return new HyperparameterDefinition.Builder<>(
-        key, group, new Choice(List.of(options)), model -> options[0]);
+    return of(key, group, new Choice(List.of(options)), model -> options[0]);
+  }
+
+  /** The default of a hyperparameter that only an MLP has. */
+  private static <T> Function<ModelType, @Nullable T> forMlp(T value) {
+    return model -> model == ModelType.MLP ? value : null;
   }
 }

@@ -32,60 +32,48 @@ public final class HyperparameterDefinition<T> {
   private final Group group;
   private final HyperparameterType<T> type;
   private final Function<ModelType, @Nullable T> defaults;
-  private final Predicate<LabelKind> labels;
-  private final Function<LabelKind, ReasonCode> refusal;
+  private final Function<LabelKind, @Nullable ReasonCode> obstacle;
 
-  private HyperparameterDefinition(Builder<T> described) {
-    this.key = described.key;
-    this.group = described.group;
-    this.type = described.type;
-    this.defaults = described.defaults;
-    this.labels = described.labels;
-    this.refusal = described.refusal;
+  private HyperparameterDefinition(
+      String key,
+      Group group,
+      HyperparameterType<T> type,
+      Function<ModelType, @Nullable T> defaults,
+      Function<LabelKind, @Nullable ReasonCode> obstacle) {
+    this.key = key;
+    this.group = group;
+    this.type = type;
+    this.defaults = defaults;
+    this.obstacle = obstacle;
   }
 
-  /** Describes a hyperparameter, which applies to all labels unless it says otherwise. */
-  static final class Builder<T> {
-    private final String key;
-    private final Group group;
-    private final HyperparameterType<T> type;
-    private final Function<ModelType, @Nullable T> defaults;
-    private Predicate<LabelKind> labels = label -> true;
-    private Function<LabelKind, ReasonCode> refusal = LabelKind::settingRefusal;
+  /**
+   * Describes a hyperparameter that applies to all labels.
+   *
+   * @param key name of its JSON field, in camel case
+   * @param defaults its value for each model type; null if the model type does not have it
+   */
+  static <T> HyperparameterDefinition<T> of(
+      String key,
+      Group group,
+      HyperparameterType<T> type,
+      Function<ModelType, @Nullable T> defaults) {
+    return new HyperparameterDefinition<>(key, group, type, defaults, label -> null);
+  }
 
-    /**
-     * @param key name of its JSON field, in camel case
-     * @param defaults its value for each model type; null if the model type does not have it
-     */
-    Builder(
-        String key,
-        Group group,
-        HyperparameterType<T> type,
-        Function<ModelType, @Nullable T> defaults) {
-      this.key = key;
-      this.group = group;
-      this.type = type;
-      this.defaults = defaults;
-    }
+  HyperparameterDefinition<T> onlyFor(Predicate<LabelKind> fitting) {
+    return new HyperparameterDefinition<>(
+        key, group, type, defaults, label -> fitting.test(label) ? null : label.settingRefusal());
+  }
 
-    Builder<T> onlyFor(Predicate<LabelKind> fitting, ReasonCode otherwise) {
-      refusal = label -> otherwise;
-      return onlyFor(fitting);
-    }
-
-    Builder<T> onlyFor(Predicate<LabelKind> fitting) {
-      labels = fitting;
-      return this;
-    }
-
-    HyperparameterDefinition<T> build() {
-      return new HyperparameterDefinition<>(this);
-    }
+  HyperparameterDefinition<T> onlyFor(Predicate<LabelKind> fitting, ReasonCode otherwise) {
+    return new HyperparameterDefinition<>(
+        key, group, type, defaults, label -> fitting.test(label) ? null : otherwise);
   }
 
   /** Why it must keep its default with this label; empty if it is free. */
   public Optional<ReasonCode> obstacleWith(LabelKind label) {
-    return labels.test(label) ? Optional.empty() : Optional.of(refusal.apply(label));
+    return Optional.ofNullable(obstacle.apply(label));
   }
 
   public String key() {

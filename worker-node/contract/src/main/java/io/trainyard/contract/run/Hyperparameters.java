@@ -5,10 +5,10 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -82,9 +82,19 @@ public record Hyperparameters(
    * items. The master has better ones for some datasets: see {@link DatasetDefaultsView}.
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
-    return model == ModelType.MLP && LabelType.of(dataset).kind().hasBoxes()
-        ? DetectionDefaults.of(dataset.trainingItems())
-        : KindDefaults.of(dataset).defaults().apply(model, dataset);
+    if (model == ModelType.MLP && LabelType.of(dataset).kind().hasBoxes()) {
+      return DetectionDefaults.of(dataset.trainingItems());
+    }
+    return switch (DatasetKind.named(dataset.kind())) {
+      case TABLE -> DefaultsForDatasetSize.ofRows(model, dataset);
+      case PICTURE -> DefaultsForDatasetSize.ofPictures(model, dataset);
+      case SERIES -> RecordingDefaults.of(model, dataset);
+      case SOUND -> HeadDefaults.ofSounds(dataset);
+      case FORECAST ->
+          model == ModelType.MLP
+              ? TabularRecipe.defaultsForForecast(dataset)
+              : DefaultsForDatasetSize.ofRows(model, dataset);
+    };
   }
 
   /** The default hyperparameters of an MLP with this encoder, which they name. */
@@ -98,11 +108,6 @@ public record Hyperparameters(
           case SERIES, SOUNDS -> defaultsOf(ModelType.MLP, dataset);
         };
     return usual.with(HyperparameterCatalog.ENCODER, encoder.key());
-  }
-
-  /** Returns a learning rate with which a model trains safely on items of a shape. */
-  public static double usualLearningRate(ModelType model, List<Integer> itemShape) {
-    return DefaultsForDatasetSize.learningRate(model, itemShape);
   }
 
   /** Whether training usually diverges with a learning rate. Every program warns its user then. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param encoding set while the dataset is encoded, which is a part of the phase LOADING
  * @param validationError mean absolute error on the validation split; null unless the label is a
  *     number
- * @param threads how many its worker may use just now; null from workers of earlier versions
+ * @param threads how many its worker may use just now
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunProgress(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     run's own worker trains on their shards
  * @param exchangeShare the fraction of time that the run's own worker spends on exchanging networks
  *     with the others, 0 to 1
- * @param limit what limits the run now; null if nothing does, and before 0.7.0
+ * @param limit what limits the run now; null if nothing does
  * @param computers what each has done so far, the run's own first; empty in metrics
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -21,8 +21,6 @@ public record RunWorkers(
     List<WorkerSpeed> speeds,
     @Nullable Bottleneck limit,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ComputerWork> computers) {
-  /** Workers of older versions train a network with more parameters alone. */
-  public static final long MAX_PARAMETERS = 3_000_000;
 
   public RunWorkers {
     speeds = List.copyOf(speeds);

@@ -1,5 +1,6 @@
 package io.trainyard.contract.run;
 
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import java.util.Map;
 
@@ -22,10 +23,7 @@ public final class SuggestedHyperparameters {
    * @return values as in {@link Hyperparameters#additional}; empty if there is nothing to suggest
    */
   public static Map<String, Object> of(DatasetView dataset) {
-    return KindDefaults.of(dataset).suggestions().apply(dataset);
-  }
 
-  static Map<String, Object> ofPictures(DatasetView dataset) {
     return isPhotos(dataset) && dataset.trainingItems() <= MAX_PHOTOS
         ? Map.of(
             HyperparameterCatalog.SHIFT.key(), 0.1,
@@ -35,6 +33,8 @@ public final class SuggestedHyperparameters {
   }
 
   private static boolean isPhotos(DatasetView dataset) {
-    return dataset.itemShape().size() == 3 && dataset.itemShape().get(2) == COLOURS;
+    return dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
+        && dataset.itemShape().size() == 3
+        && dataset.itemShape().get(2) == COLOURS;
   }
 }

@@ -26,6 +26,12 @@ public final class TabularRecipe {
   private static final int LARGEST_BATCH = 128;
   private static final int MIN_EPOCHS = 4;
   private static final int MAX_EPOCHS = 40;
+
+  /**
+   * The examples of a forecast are much alike at neighbouring times, so a few epochs are enough.
+   */
+  private static final int MAX_FORECAST_EPOCHS = 8;
+
   private static final double LEARNING_RATE = 0.003;
 
   /** The decay lets useless features fade. With more rows, it would only hinder. */
@@ -64,6 +70,11 @@ public final class TabularRecipe {
         LEARNING_RATE,
         ModelType.MLP.defaults.seed(),
         additional);
+  }
+
+  static Hyperparameters defaultsForForecast(DatasetView dataset) {
+    Hyperparameters table = defaultsFor(dataset);
+    return table.withEpochs(Math.min(MAX_FORECAST_EPOCHS, table.epochs()));
   }
 
   private static int epochs(DatasetView dataset, long rows, int units) {

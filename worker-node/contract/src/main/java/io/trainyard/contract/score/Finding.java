@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * Something that holds a model back, with its evidence and what to do.
  *
- * @param code the name of a {@link FindingCode}. A newer node may send one that this version does
- *     not know; then use the text
+ * @param code the name of a {@link FindingCode}. An imported run can have any code; if it is
+ *     unknown, use the text
  * @param values the evidence, in the order that the code defines
  * @param text the finding in English
  */

@@ -19,10 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param caveats for an unknown outcome exactly one of {@value #NO_EARLIER_MODEL}, {@value
  *     #OTHER_DATASET}, {@value #NO_ANSWERS}, {@value #NO_MODEL} and {@value #FEW_SHARED_ITEMS};
  *     else any of {@value #ONLY_MISTAKES}, {@value #OWN_ANSWERS}, {@value #CLASSES_MERGED}, {@value
- *     #CLASSES_ADDED}, {@value #OTHER_SETTINGS} and {@value #GROUPS_UNKNOWN}. Later versions may
- *     add codes
+ *     #CLASSES_ADDED}, {@value #OTHER_SETTINGS} and {@value #GROUPS_UNKNOWN}
  * @param sentence all this in English
- * @param relevance null from masters up to 0.6.0
+ * @param relevance null until the master has compared the two runs
  * @param scoreMetric MAP50 for detectors, whose scores are called accuracies; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

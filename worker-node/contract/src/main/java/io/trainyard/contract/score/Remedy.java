@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code
  *     fine-tune} its encoder in a new one, {@code inspect} its mistakes, {@code add-data}, {@code
  *     leave-out} columns, store a {@code threshold}, {@code steer} a run that still trains, or
- *     {@code none} if the text says all. A newer node may send another one
+ *     {@code none} if the text says all
  * @param request the body for the route that continues, clones, steers or submits a run, or stores
  *     a threshold; else empty
  */

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How good a model is on some items. Code that compares, sorts or shows results uses this type, so
- * it need not know the metric. Released records keep their fields for the accuracy, and offer each
- * as a score, too.
+ * it need not know the metric. Stored records have fields for the accuracy, and offer each as a
+ * score, too.
  */
 public record Score(ScoreMetric metric, double value) {
   /** Scores of different metrics cannot be compared, so they are grouped. Null comes last. */
@@ -16,7 +16,7 @@ public record Score(ScoreMetric metric, double value) {
               .thenComparing(
                   (first, other) -> first.metric.bestFirst().compare(first.value, other.value)));
 
-  /** The score in a released field for the accuracy that may be null. */
+  /** The score in a field for the accuracy that may be null. */
   public static @Nullable Score ofAccuracy(@Nullable Double accuracy) {
     return accuracy == null ? null : ScoreMetric.ACCURACY.of(accuracy);
   }
@@ -36,7 +36,7 @@ public record Score(ScoreMetric metric, double value) {
     return score == null || score.metric != ScoreMetric.ERROR ? null : score.value;
   }
 
-  /** The value for a released field that cannot be null; 0 unless it is a share. */
+  /** The value for a field that cannot be null; 0 unless it is a share. */
   public double accuracyOrZero() {
     return metric.isShare() ? value : 0;
   }

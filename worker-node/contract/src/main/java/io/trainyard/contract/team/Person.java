@@ -68,9 +68,4 @@ public record Person(
   public boolean owns(@Nullable String submittedBy) {
     return Objects.equals(submitter(), submittedBy);
   }
-
-  /** Returns whether this person may change or delete a thing with this {@code submittedBy}. */
-  public boolean mayChange(@Nullable String submittedBy) {
-    return role == Role.ADMIN || (role == Role.MEMBER && owns(submittedBy));
-  }
 }

@@ -1,4 +1,4 @@
-/** Shapes that both the report and the control center draw; no part of the released API. */
+/** Shapes that both the report and the control center draw. */
 @NullMarked
 package io.trainyard.contract.internal.chart;
 

@@ -1,7 +1,4 @@
-/**
- * The facts of a run that the command line, the control center and the report show; no part of the
- * released API.
- */
+/** The facts of a run that the command line, the control center and the report show. */
 @NullMarked
 package io.trainyard.contract.internal.facts;
 

@@ -39,9 +39,9 @@ public enum DatasetKind {
    */
   public record Axes(String items, String rows, String position) {}
 
-  /** Returns empty for a kind that only a newer version knows. */
-  public static Optional<DatasetKind> named(String key) {
-    return Stream.of(values()).filter(kind -> kind.key.equals(key)).findFirst();
+  /** Throws a NoSuchElementException for an unknown key, which an import refuses. */
+  public static DatasetKind named(String key) {
+    return Stream.of(values()).filter(kind -> kind.key.equals(key)).findFirst().orElseThrow();
   }
 
   /** Returns the name that {@link DatasetManifest#kind} stores. */

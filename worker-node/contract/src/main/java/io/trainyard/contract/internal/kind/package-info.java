@@ -1,7 +1,4 @@
-/**
- * The list of the kinds of data. Trainyard's own modules share it; it is no part of the released
- * API.
- */
+/** The list of the kinds of data. */
 @NullMarked
 package io.trainyard.contract.internal.kind;
 

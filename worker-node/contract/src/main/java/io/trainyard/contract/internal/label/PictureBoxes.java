@@ -9,8 +9,7 @@ import java.util.function.IntUnaryOperator;
 /**
  * The label of a picture with boxes, in fractions of the item's width and height. Its stored values
  * are the four of the picture, then five for each box: its class plus 1, xmin, ymin, xmax and ymax.
- * Crowds follow with that number negated, which ends the boxes for versions before 0.7.0. Zeros
- * fill the rest.
+ * Crowds follow with that number negated. Zeros fill the rest.
  *
  * @param picture the part of the item that is not padding
  * @param crowds areas with many objects of a class that have no boxes of their own

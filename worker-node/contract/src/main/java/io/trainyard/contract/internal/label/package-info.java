@@ -1,4 +1,4 @@
-/** The kinds of label as one sealed type. Internal: released types tell them by nullable fields. */
+/** The kinds of label as one sealed type. In JSON, nullable fields tell them apart. */
 @NullMarked
 package io.trainyard.contract.internal.label;
 

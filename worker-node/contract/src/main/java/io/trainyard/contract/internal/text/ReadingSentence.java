@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 public final class ReadingSentence {
   private ReadingSentence() {}
 
-  /** Leaves out the clauses that only a newer node knows. */
   public static String of(List<CodedReason> clauses, Sentences texts) {
     return clauses.stream()
         .flatMap(clause -> clause(clause, texts).stream())

@@ -51,8 +51,8 @@ public final class Sentences {
   }
 
   /**
-   * Fills the text of a code from elsewhere. Returns empty if the key is unknown, as from a newer
-   * node, or if the arguments have other types, as in an imported run.
+   * Fills the text of a code from elsewhere. Returns empty if the key is unknown, or if the
+   * arguments have other types. An imported run can have both.
    */
   public Optional<String> find(String key, Object... arguments) {
     try {

@@ -55,7 +55,7 @@ public record SumsSentences(Sentences sentences) {
             : sentences.get("verdict.sums.ifZero"));
   }
 
-  /** A newer node may name a cause that this version does not know. */
+  /** An imported run can name any cause. */
   private String cause(Sums sums) {
     return Optional.ofNullable(sums.deviation())
         .flatMap(found -> sentences.find("verdict.sums.cause." + found.cause(), found.outliers()))

@@ -232,7 +232,7 @@ public record VerdictSentences(Sentences sentences) {
         .orElse("");
   }
 
-  /** Names the stored threshold of a model of two classes. Older masters have no figures for it. */
+  /** Names the stored threshold of a model of two classes. */
   public String threshold(Assessment assessment, double value) {
     ThresholdCurve curve = assessment.curve();
     String second = curve == null ? assessment.classes().get(1).name() : curve.thresholdClass();

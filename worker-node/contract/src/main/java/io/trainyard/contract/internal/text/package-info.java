@@ -1,7 +1,4 @@
-/**
- * The catalogue of sentences for users, in all languages. Trainyard's own modules share it; it is
- * no part of the released API.
- */
+/** The catalogue of sentences for users, in all languages. */
 @NullMarked
 package io.trainyard.contract.internal.text;
 
