@@ -51,16 +51,15 @@ record TrainingPlan(
   static TrainingPlan fetch(PageContext context, String dataset) {
     TrainyardClient client = context.client();
     DatasetDefaultsView defaults = client.datasets().defaults(dataset);
-    Recommendation best = Objects.requireNonNull(defaults.recommended());
-    ExpectedTimes times = Objects.requireNonNull(defaults.expected());
+    Recommendation best = defaults.recommended();
+    
     EncoderView weights =
         Encoder.of(best.hyperparameters())
             .map(encoder -> client.encoders().find(encoder.key()))
             .orElse(null);
-    Duration training = Duration.ofSeconds(times.recommendedSeconds());
+    Duration training = Duration.ofSeconds(defaults.expected().recommendedSeconds());
     boolean knowsTime =
-        Stream.ofNullable(defaults.applicable())
-            .flatMap(List::stream)
+        defaults.applicable().stream()
             .anyMatch(way -> way.keys().contains(HyperparameterCatalog.TIME.key()));
     return new TrainingPlan(context.texts(), best, weights, training, knowsTime);
   }

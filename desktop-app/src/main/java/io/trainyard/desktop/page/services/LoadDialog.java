@@ -119,7 +119,7 @@ final class LoadDialog {
       say(texts.get("computers.load.none"));
       return;
     }
-    Period asked = Objects.requireNonNull(history.period());
+    Period asked = history.period();
     Instant from =
         Collections.min(
             List.of(samples.get(0).at(), asked.to().minus(unit().multipliedBy(MIN_UNITS))));

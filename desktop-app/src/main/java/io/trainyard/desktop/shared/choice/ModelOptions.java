@@ -59,8 +59,8 @@ public record ModelOptions(
         defaults.models(),
         defaults.recommended(),
         defaults.expected(),
-        applicableOf(defaults),
-        dependentOf(defaults));
+        defaults.applicable(),
+        defaults.rules().dependent());
   }
 
   /**
@@ -69,16 +69,9 @@ public record ModelOptions(
    */
   public static ModelOptions ofPlanned(DatasetDefaultsView defaults) {
     return new ModelOptions(
-        null, defaults.models(), null, null, applicableOf(defaults), dependentOf(defaults));
+        null, defaults.models(), null, null, defaults.applicable(), defaults.rules().dependent());
   }
 
-  private static List<ApplicableSettings> applicableOf(DatasetDefaultsView defaults) {
-    return Objects.requireNonNullElse(defaults.applicable(), List.of());
-  }
-
-  private static List<String> dependentOf(DatasetDefaultsView defaults) {
-    return defaults.rules() == null ? List.of() : defaults.rules().dependent();
-  }
 
   /**
    * Replaces the dependent defaults by those of the master's preview of a request without them. All

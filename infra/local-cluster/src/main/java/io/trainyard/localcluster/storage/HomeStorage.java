@@ -109,7 +109,7 @@ public record HomeStorage(TrainyardHome home) {
     parts.put(Part.CHECKPOINTS, stored.checkpointBytes());
     parts.put(Part.ENCODERS, stored.encoderBytes());
     parts.put(Part.UNUSED_ENCODERS, stored.unusedEncoderBytes());
-    parts.put(Part.DELETED, Objects.requireNonNullElse(stored.deletedBytes(), 0L));
+    parts.put(Part.DELETED, stored.deletedBytes());
     addCassandraExcess(running(), parts);
   }
 

@@ -32,7 +32,7 @@ class HomeStorageTest {
                 "cache/natives/3",
                 "box-default.old-1/4");
     HomeStorage storage = new HomeStorage(home);
-    HomeStorage.Sizes before = storage.measure(new StorageReport(7, 0, 0, 0, 0, null));
+    HomeStorage.Sizes before = storage.measure(new StorageReport(7, 0, 0, 0, 0, 0));
 
     storage.deleteCopies();
 

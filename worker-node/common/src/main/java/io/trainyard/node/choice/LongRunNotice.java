@@ -59,7 +59,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
     if (timed == null) {
       return chosen;
     }
-    // Released clients submit its epochs and layers.
+    // A client submits its epochs and layers.
     QuickRun quick =
         new QuickRun(timed.without(HyperparameterCatalog.TIME), TimeText.secondsOf(timed));
     return new Recommendation(chosen.model(), settings, chosen.choice(), quick)

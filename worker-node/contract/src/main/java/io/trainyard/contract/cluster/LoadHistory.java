@@ -7,11 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The load of a service or computer in the last hours; the oldest sample first.
- *
- * @param period null from a master before 0.6.0
- */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public record LoadHistory(List<Sample> samples, @Nullable Period period) {
+  */
+public record LoadHistory(List<Sample> samples, Period period) {
   /** Load is kept for a day. */
   public static final int MAX_HOURS = 24;
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unusedEncoderBytes of the encoders that no run uses; not a part of {@code encoderBytes}
  * @param deletedBytes of what was deleted and awaits the garbage collection; not a part of the
- *     others. Null from a master before 0.6.0.
+ *     others. 
  */
 public record StorageReport(
     long datasetBytes,
@@ -15,4 +15,4 @@ public record StorageReport(
     long checkpointBytes,
     long encoderBytes,
     long unusedEncoderBytes,
-    @Nullable Long deletedBytes) {}
+    long deletedBytes) {}

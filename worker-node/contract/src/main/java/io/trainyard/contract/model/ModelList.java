@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * All models or a page of them, newest first.
  *
- * @param total number of models on all pages; null from an older master, which always lists all
+ * @param total number of models on all pages
  */
 public record ModelList(
-    List<ModelView> models, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer total) {
+    List<ModelView> models, int total) {
   public ModelList {
     models = List.copyOf(models);
   }

@@ -9,23 +9,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dataset id of the dataset
  * @param models one entry for each model type; the best one from scratch comes first
- * @param recommended what a run without a model type gets; null from older nodes
- * @param expected null from older nodes
+ * @param recommended what a run without a model type gets
  * @param applicable one entry for each model type and encoder that can train on the dataset, and
- *     one more for each encoder that can be fine-tuned on it; null from older nodes
- * @param rules null from older nodes
+ *     one more for each encoder that can be fine-tuned on it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetDefaultsView(
     String dataset,
     List<ModelDefaultsView> models,
-    @Nullable Recommendation recommended,
-    @Nullable ExpectedTimes expected,
-    @Nullable List<ApplicableSettings> applicable,
-    @Nullable Rules rules) {
+    Recommendation recommended,
+    ExpectedTimes expected,
+    List<ApplicableSettings> applicable,
+    Rules rules) {
   public DatasetDefaultsView {
     models = List.copyOf(models);
-    applicable = applicable == null ? null : List.copyOf(applicable);
+    applicable = List.copyOf(applicable);
   }
 
   /**

@@ -57,8 +57,7 @@ final class FineTuneButton {
                 dataset, progress -> new DatasetApi(context.connection()).defaults(dataset))
             .onSuccess(
                 defaults ->
-                    Optional.ofNullable(defaults.expected())
-                        .map(times -> times.fineTuningSeconds().get(encoder.key()))
+                    Optional.ofNullable(defaults.expected().fineTuningSeconds().get(encoder.key()))
                         .filter(seconds -> remedy.equals(offered))
                         .ifPresent(this::offer))
             .orLog("A result offers no fine-tuning"));
