@@ -170,4 +170,13 @@ public final class SampleOptions {
         .put("name", name)
         .put("storedAt", Instant.ofEpochSecond(second).toString());
   }
+
+/** The answer of a master that says nothing about times and settings. */
+public static DatasetDefaultsView defaults(String dataset, List<ModelDefaultsView> models, Recommendation best) {
+return defaults(dataset, models, best, new ExpectedTimes(1, Map.of(), Map.of(), null), List.of());
+}
+
+public static DatasetDefaultsView defaults(String dataset, List<ModelDefaultsView> models, Recommendation best, ExpectedTimes times, List<ApplicableSettings> applicable) {
+return new DatasetDefaultsView(dataset, models, best, times, applicable, new DatasetDefaultsView.Rules(List.of()));
+}
 }

@@ -52,7 +52,7 @@ public final class SteeringFields {
     int inAll =
         steered(run, SteerKey.EPOCHS)
             .map(Double::intValue)
-            .orElse(EarlyStopping.plannedEpochs(run));
+            .orElse(TrainingSentences.plannedEpochs(run));
     epochs.setPromptText(Integer.toString(inAll));
     unusable =
         Bindings.createBooleanBinding(

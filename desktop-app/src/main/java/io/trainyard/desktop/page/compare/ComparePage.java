@@ -166,7 +166,7 @@ public final class ComparePage extends Page {
 
   private Node chip(ComparedRun run) {
     Circle dot = new Circle(4, context.activeTheme().palette().series(run.colour()));
-    Button open = new Button(run.label(), dot);
+    Button open = new Button(run.label(), dot); open.setMnemonicParsing(false);
     open.getStyleClass().add("compare-open");
     open.setMaxWidth(MAX_NAME_WIDTH);
     open.setOnAction(event -> context.navigation().openRun(run.runId()));
@@ -210,11 +210,7 @@ public final class ComparePage extends Page {
   private void showAddMenu() {
     ContextMenu menu = new ContextMenu();
     for (RunView run : viewModel.addableRuns().stream().limit(MAX_OFFERED).toList()) {
-      MenuItem item = new MenuItem(RunTexts.name(run));
-      item.setMnemonicParsing(false);
-      item.setOnAction(event -> viewModel.add(run.runId()));
-      menu.getItems().add(item);
-    }
+      menu.getItems().add(Buttons.menuItem(RunTexts.name(run), () -> viewModel.add(run.runId())));}
     if (menu.getItems().isEmpty()) {
       menu.getItems().add(Buttons.menuHint(texts.get("compare.none")));
     }

@@ -57,7 +57,7 @@ final class RateUndoBar extends HBox {
   private static void undo(@Nullable RunView run, RunCommandExecutor commands) {
     if (run != null && RateChange.hasDiverged(run)) {
       int left =
-          EarlyStopping.plannedEpochs(run) - Objects.requireNonNull(run.checkpoint()).epoch();
+          TrainingSentences.plannedEpochs(run) - Objects.requireNonNull(run.checkpoint()).epoch();
       commands.proceed(List.of(run), new ContinueRequest(Math.max(1, left), null));
     } else if (run != null) {
       RateChange.undoable(run)

@@ -102,7 +102,7 @@ record RunKeyFigures(
     int planned =
         timed && progress == null && newest != null
             ? newest.epochs()
-            : EarlyStopping.plannedEpochs(run);
+            : TrainingSentences.plannedEpochs(run);
     return figure(
         "epoch",
         // Metrics are newer than the run's progress.

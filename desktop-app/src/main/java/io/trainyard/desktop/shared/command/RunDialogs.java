@@ -119,7 +119,7 @@ record RunDialogs(Translations texts) {
   void continueRun(@Nullable Window over, RunView run, Consumer<ContinueRequest> then) {
     int epochs =
         RunTexts.followsClock(run)
-            ? EarlyStopping.plannedEpochs(run)
+            ? TrainingSentences.plannedEpochs(run)
             : run.training().hyperparameters().epochs();
     ContinueFields input = new ContinueFields(texts, run, epochs);
 

@@ -120,7 +120,7 @@ record ModelRow(
         null,
         checkpoint.iteration(),
         progress == null ? checkpoint.epoch() : progress.epoch(),
-        progress == null ? EarlyStopping.plannedEpochs(run) : progress.epochs(),
+        progress == null ? TrainingSentences.plannedEpochs(run) : progress.epochs(),
         List.of());
   }
 }

@@ -41,8 +41,7 @@ public final class ClusterMembers {
 
   /**
    * Without a person, a single computer gets the rights of the host, and each of a room those of a
-   * member. Releases up to 0.6.0 store and read no places, so {@code until} moves to the moment at
-   * which it is revoked or used up.
+   * member. When it is revoked or used up, {@code until} moves to that moment.
    */
   record Invited(String secretHash, Instant until, @Nullable String person, Places places) {
     Invited {

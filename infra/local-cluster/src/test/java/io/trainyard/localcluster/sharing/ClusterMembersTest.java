@@ -158,7 +158,7 @@ class ClusterMembersTest {
       cluster.arrived(name);
     }
     cluster.revoke(idOf(revoked));
-    // This is all that releases up to 0.6.0 check.
+    
     assertThat(cluster.content().invitations())
         .extracting(one -> one.until().isAfter(clock.now))
         .containsExactly(false, true, false);

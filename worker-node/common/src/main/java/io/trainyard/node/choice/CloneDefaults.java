@@ -89,11 +89,7 @@ public record CloneDefaults(
     if (otherData && inherits(MIRROR, clone) && mirrors(clone) && !suitsMirroring(data)) {
       notes.add(SettingNote.MIRROR_KEPT.reason());
     }
-    if (inherits(DROPOUT, clone)
-        && !parent.label().hasBoxes()
-        && LayerSettings.lacksOutputDropout(parent.hyperparameters().additional())) {
-      notes.add(SettingNote.DROPOUT_BEGINS.reason());
-    }
+    
     if (clone.hyperparameters().additional().containsKey(LayerSettings.AVERAGED_ANSWERS)
         && LayerSettings.lacksAveragedAnswers(parent.hyperparameters().additional())) {
       notes.add(SettingNote.AVERAGING_BEGINS.reason());

@@ -71,7 +71,7 @@ public record IdleSettings(TrainingSpec run, Collection<String> given, TrainingD
     int epochs = settings.epochs();
     double warmup = value(WARMUP_EPOCHS);
     return switch (note) {
-      case IDLE_DROPOUT -> layout.ignoresDropout(settings);
+      
       case IDLE_GRADIENT -> isGiven(GRADIENT, "exact") && !samples(layout);
       case IDLE_ADAMW -> isGiven(OPTIMIZER, "adamw") && value(WEIGHT_DECAY) == 0;
       case IDLE_MUON -> isGiven(OPTIMIZER, "muon") && layout.muonMultiplyAdds(settings) == 0;

@@ -50,8 +50,7 @@ final class HyperparameterValidation {
     for (String key : LayerSettings.unmarked(values).keySet()) {
       if (find(key).isEmpty()) {
         throw new TrainyardException(
-            ErrorCode.UPGRADE_NEEDED,
-            "This node is too old for the hyperparameter " + Words.printable(key) + ".");
+            ErrorCode.INVALID_HYPERPARAMETER, "There is no hyperparameter " + Words.printable(key) + ".");
       }
     }
   }
@@ -90,8 +89,7 @@ final class HyperparameterValidation {
   static Map<String, Object> chosen(
       Map<String, Object> given,
       Map<String, Object> defaults,
-      ModelType model,
-      @Nullable Integer workers) {
+      ModelType model) {
     LayerSettings.requireOneWay(given);
     Map<String, Object> chosen = LayerSettings.merged(LayerSettings.unmarked(defaults), given);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.additional()) {
@@ -107,15 +105,11 @@ final class HyperparameterValidation {
         chosen.remove(known.key());
       }
     }
-    if (LayerSettings.lacksOutputDropout(chosen)) {
-      chosen.put(LayerSettings.OUTPUT_DROPOUT, true);
-    }
+    
     if (LayerSettings.lacksAveragedAnswers(chosen)) {
       chosen.put(LayerSettings.AVERAGED_ANSWERS, true);
     }
-    if (LayerSettings.lacksScaledRounds(chosen, workers)) {
-      chosen.put(LayerSettings.SCALED_ROUNDS, true);
-    }
+    
     return chosen;
   }
 

@@ -20,8 +20,7 @@ import java.util.Map;
  * @param learningRate learning rate of the optimizer, above 0 and at most 10
  * @param seed seed for the initial weights and the order of items; any number
  * @param additional the hyperparameters of {@link HyperparameterCatalog#additional} that differ
- *     from the model type's defaults, by key; in JSON, they are fields beside the others. A newer
- *     version may have written keys that this one does not know.
+ *     from the model type's defaults, by key; in JSON, they are fields beside the others. 
  */
 public record Hyperparameters(
     int epochs,
@@ -62,13 +61,8 @@ public record Hyperparameters(
     return HyperparameterValidation.applicable(additional, model);
   }
 
-  /**
-   * Checks that this version knows all hyperparameters; without one of them, it would train another
-   * network than the user wants.
-   *
-   * @throws TrainyardException UPGRADE_NEEDED
-   */
-  public void requireKnown() {
+  /** Throws INVALID_HYPERPARAMETER for an unknown key, which a damaged file can contain. */
+public void requireKnown() {
     HyperparameterValidation.requireKnown(additional);
   }
 

@@ -111,7 +111,7 @@ public record TaskRequest(
             batchSize == null ? defaults.batchSize() : batchSize,
             learningRate == null ? defaults.learningRate() : learningRate,
             seed == null ? defaults.seed() : seed,
-            HyperparameterValidation.chosen(additional, defaults.additional(), model, workers));
+            HyperparameterValidation.chosen(additional, defaults.additional(), model));
     String wanted = datasetOrDefault();
     String label =
         name == null ? null : RunFieldLimits.line("name", name, RunFieldLimits.MAX_NAME_LENGTH);

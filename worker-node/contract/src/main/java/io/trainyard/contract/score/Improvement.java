@@ -97,7 +97,7 @@ public record Improvement(
    */
   public record Relevance(boolean sameData, boolean addsToVerdict) {}
 
-  /** The {@link #relevance}. Of an older master's answers, those with an outcome are relevant. */
+  /** The {@link #relevance}. Without one, a comparison with an outcome is relevant. */
   public Relevance relevanceOrDefault() {
     return relevance == null ? new Relevance(!outcome.equals(UNKNOWN), true) : relevance;
   }

@@ -47,4 +47,12 @@ class StoredJsonUpgraderTest {
     assertThat(Json.read(stored, RunView.class).training().labelKind()).isEqualTo(kind);
     assertThat(Json.read(stored, RunSpec.class).training().label()).isEqualTo(kind);
   }
+
+@ParameterizedTest
+@ValueSource(strings = {"outputDropout", "scaledRounds"})
+void theMarksOfAPausedRunAreDropped(String mark) throws IOException {
+ byte[] stored = SETTINGS.formatted(mark, true).getBytes(UTF_8);
+
+ assertThat(Json.read(stored, Hyperparameters.class)).isEqualTo(Hyperparameters.of(1, 2, 0.1, 3));
+}
 }

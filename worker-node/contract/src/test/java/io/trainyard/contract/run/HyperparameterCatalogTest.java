@@ -79,7 +79,7 @@ class HyperparameterCatalogTest {
   }
 
   @Test
-  void valuesOfANewerVersionAreKept() throws Exception {
+  void unknownValuesCanBeReadButNotTrained() throws Exception {
     String newer =
         "{\"epochs\":2,\"batchSize\":128,\"learningRate\":0.001,\"seed\":42,\"colour\":[\"red\"]}";
 
@@ -89,8 +89,7 @@ class HyperparameterCatalogTest {
     assertThat(Json.text(read)).isEqualTo(newer);
     assertThatThrownBy(read::requireKnown)
         .isInstanceOfSatisfying(
-            TrainyardException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UPGRADE_NEEDED))
-        .hasMessage("This node is too old for the hyperparameter colour.");
+            TrainyardException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_HYPERPARAMETER)) .hasMessage("There is no hyperparameter colour.");
   }
 
   @Test

@@ -145,7 +145,7 @@ final class CheckpointReader {
     try {
       hyperparameters.requireKnown();
     } catch (TrainyardException e) {
-      throw new InvalidCheckpointException("is of a newer version: " + e.getMessage(), e);
+      throw new InvalidCheckpointException("is damaged: " + e.getMessage(), e);
     }
   }
 

@@ -222,14 +222,10 @@ public record NetworkLayout(
 
   /** Returns the description with the hyperparameter {@code dropout}, which only training needs. */
   NetworkDescription withDropout(Hyperparameters settings) {
-    double rate = ignoresDropout(settings) ? 0 : settings.get(HyperparameterCatalog.DROPOUT, model);
+    double rate =  settings.get(HyperparameterCatalog.DROPOUT, model);
     return architecture.describe(itemShape, target.outputSize(), rate);
   }
 
-  /** Returns whether these are the settings of a run of 0.6.0 whose dropout has never acted. */
-  public boolean ignoresDropout(Hyperparameters settings) {
-    return target.perItem().isPresent() && LayerSettings.lacksOutputDropout(settings.additional());
-  }
 
   /** Returns empty if a run with these settings answers for a picture without its mirror image. */
   public Optional<MirrorAveraging> mirrorAveraging(Hyperparameters settings) {

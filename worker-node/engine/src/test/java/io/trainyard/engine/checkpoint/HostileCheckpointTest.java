@@ -155,7 +155,7 @@ class HostileCheckpointTest {
   @Test
   void rejectsHyperparametersOfANewerVersion() {
     replace("\"batchSize\":32", "\"batchSize\":32,\"magic\":7");
-    assertRejected("too old for the hyperparameter magic");
+    assertRejected("no hyperparameter magic");
   }
 
   @Test
@@ -189,7 +189,7 @@ class HostileCheckpointTest {
   @Test
   void rejectsHyperparametersOfNewerVersions() {
     replace("\"batchSize\":32", "\"batchSize\":32,\"activation\":\"gelu\"");
-    assertRejected("too old for the hyperparameter activation");
+    assertRejected("no hyperparameter activation");
   }
 
   @Test

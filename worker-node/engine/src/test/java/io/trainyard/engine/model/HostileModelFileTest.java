@@ -132,7 +132,7 @@ class HostileModelFileTest {
   @Test
   void rejectsHyperparametersOfNewerVersions() {
     replaceProvenance("\"learningRate\":0.001", "\"learningRate\":0.001,\"activation\":\"gelu\"");
-    assertRejected("too old for the hyperparameter activation");
+    assertRejected("no hyperparameter activation");
   }
 
   @Test

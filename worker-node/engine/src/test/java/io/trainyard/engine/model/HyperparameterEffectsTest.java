@@ -58,7 +58,7 @@ class HyperparameterEffectsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"resnet-8", "conv 8, relu, maxpool 2"})
-  void dropoutWithoutDenseLayersActsLikeALastLayerButNotInAReleasedRun(String layers) {
+  void dropoutWithoutDenseLayersActsLikeALastLayer(String layers) {
     Map<String, Object> given = Map.of("layers", layers, "dropout", 0.8);
     Hyperparameters submitted =
         TaskRequest.DEFAULTS.withAdditional(given).toSpec(ModelType.CNN).hyperparameters();
@@ -67,7 +67,7 @@ class HyperparameterEffectsTest {
     assertThat(trained(submitted.additional()))
         .isEqualTo(trained(Map.of("layers", layers + ", dropout 0.8")))
         .isNotEqualTo(without);
-    assertThat(trained(given)).as("as 0.6.0 has stored it").isEqualTo(without);
+    
   }
 
   private static float[] trained(Map<String, Object> settings) {

@@ -181,21 +181,6 @@ class CloneSettingsTest {
     assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.MIRROR_KEPT.reason());
   }
 
-  @Test
-  void theIgnoredDropoutOfAReleasedRunActsInItsCloneAndNotInItsRetry() throws IOException {
-    var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("layers", "resnet-8", "dropout", 0.5));
-    Run parent = released(TrainingSpec.of(CNN, "badges", stored, null, List.of()));
-    journal.scenario.then(new CancelRequested(parent.id(), null, null));
-
-    Run clone = cloneOf(parent, "{}");
-    Run retry = submissions.retry(parent.id(), null);
-
-    assertThat(settings(clone).additional()).containsEntry("outputDropout", true);
-    assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.DROPOUT_BEGINS.reason());
-    assertThat(settings(cloneOf(clone, "{'dropout':0}")).additional()).containsOnlyKeys("layers");
-    assertThat(settings(retry)).isEqualTo(stored);
-    assertThat(choice(retry).codedReasons()).containsExactly(SettingNote.IDLE_DROPOUT.reason());
-  }
 
   @Test
   void mirroringBringsAveragingUnlessItIsSwitchedOff() throws IOException {

@@ -53,33 +53,7 @@ class FixedWorkersTest {
         "'workers':2,'folds':3 | false",
         "'workers':1,'scaledRounds':true | false"
       })
-  void onlyMuonOnSeveralWorkersIsMarked(String fields, boolean marked) throws IOException {
-    Run run = submit(fields);
 
-    assertThat(isMarked(run)).isEqualTo(marked);
-  }
-
-  @Test
-  void aCloneLosesTheMarkWithItsCause() throws IOException {
-    Run parent = submit("'workers':2");
-
-    assertThat(isMarked(cloneOf(parent, "{'seed':3}"))).isTrue();
-    assertThat(isMarked(cloneOf(parent, "{'optimizer':'adam'}"))).isFalse();
-  }
-
-  @Test
-  void aRetryOfAReleasedRunKeepsItsMethodAndSaysSo() throws IOException {
-    Run parent = journal.scenario.then(Submitted.of("old", released(), "hash")).run("old");
-    journal.scenario.then(new CancelRequested("old", null, null));
-
-    Run retry = submissions.retry("old", null);
-    Run clone = cloneOf(parent, "{}");
-
-    assertThat(isMarked(retry)).isFalse();
-    assertThat(notes(retry)).containsExactly(SettingNote.UNSCALED_ROUNDS.reason());
-    assertThat(isMarked(clone)).isTrue();
-    assertThat(notes(clone)).isEmpty();
-  }
 
   @Test
   void aRequestThatIsRepeatedAfterAnUpgradeFindsItsRun() throws IOException {
@@ -117,9 +91,6 @@ class FixedWorkersTest {
     return journal.scenario.run(submissions.submit(CNN, request(fields), null).runId());
   }
 
-  private Run cloneOf(Run parent, String changes) throws IOException {
-    return submissions.cloneRun(parent.id(), read(changes, CloneRequest.class), null);
-  }
 
   private static TaskRequest request(String fields) throws IOException {
     return read("{'dataset':'badges'," + fields + "}", TaskRequest.class);
@@ -129,9 +100,6 @@ class FixedWorkersTest {
     return Json.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), type);
   }
 
-  private static boolean isMarked(Run run) {
-    return run.spec().training().hyperparameters().additional().containsKey("scaledRounds");
-  }
 
   private static List<CodedReason> notes(Run run) {
     ModelChoice choice = run.spec().training().choice();

@@ -271,17 +271,4 @@ class SearchServiceTest {
         .containsExactly(SettingNote.IDLE_ADAMW.reason());
   }
 
-  @Test
-  void dropoutActsInTheTrialsOfANetworkWithoutDenseLayers() {
-    TaskRequest common = TaskRequest.DEFAULTS.withAdditional(Map.of("layers", "resnet-8"));
-    var request = new SearchRequest("cnn", Map.of("dropout", "0,0.5"), null, null, null, common);
-    String id = searches.submit(request, null, null).searchId();
-    SearchSpec spec = journal.registry().searches().find(id).orElseThrow().spec();
-
-    assertThat(
-            TrialSettingsGenerator.run(spec, 2, Map.of("dropout", 0.5))
-                .hyperparameters()
-                .additional())
-        .containsEntry("outputDropout", true);
-  }
 }

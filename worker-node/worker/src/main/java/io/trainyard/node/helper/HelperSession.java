@@ -241,7 +241,6 @@ public final class HelperSession implements Runnable {
 
   private void holdParts(HelperMessage.HoldParts request) {
     if (taskExecutor == null) {
-      run.spec().hyperparameters().requireKnown();
       PartDataset data = partLoader.open(run, request.partSize(), this::noteWorkAndCheckStop);
       taskExecutor = new TaskExecutor(run, data, request.partSize(), workerId, exchange, nanoTime);
     }

@@ -28,7 +28,6 @@ public record HelperTraining(TrainableNetwork network, ShardTrainer trainer, Run
   public static Loader inEngine(HelperDataset.Loader data, LongSupplier nanoTime) {
     return (run, shuffleWindow, stopped) -> {
       Hyperparameters hyperparameters = run.spec().hyperparameters();
-      hyperparameters.requireKnown();
       return of(data.load(run, shuffleWindow, stopped), hyperparameters, nanoTime);
     };
   }

@@ -148,7 +148,7 @@ public record RunFacts(
   /** Lists the basic hyperparameters, the optimizer, and those that differ from their defaults. */
   private List<Fact> ofSettings() {
     Hyperparameters settings = run.training().hyperparameters();
-    Stream<Fact> known =
+    return
         HyperparameterCatalog.all().stream()
             .filter(
                 setting ->
@@ -164,13 +164,8 @@ public record RunFacts(
                     setting(
                         setting.label(sentences.locale()),
                         Optional.ofNullable(settings.additional().get(setting.key()))
-                            .orElseGet(() -> settings.get(setting, run.training().model()))));
-    // A newer cluster may have hyperparameters that this version does not know.
-    Stream<Fact> unknown =
-        LayerSettings.unmarked(settings.additional()).entrySet().stream()
-            .filter(entry -> HyperparameterCatalog.find(entry.getKey()).isEmpty())
-            .map(entry -> setting(entry.getKey(), entry.getValue()));
-    return Stream.concat(known, unknown).toList();
+                            .orElseGet(() -> settings.get(setting, run.training().model())))).toList();
+    
   }
 
   private List<Fact> ofWorkers() {

@@ -22,14 +22,14 @@ public enum SettingNote {
   MIRROR_OFF,
   /** A clone inherits mirroring for pictures that may differ from their mirror images. */
   MIRROR_KEPT,
-  /** The dropout that a clone inherits had no effect in its parent. */
+  /** Only stored runs have this one, {@link #UNSCALED_ROUNDS} and {@link #IDLE_DROPOUT}. */
   DROPOUT_BEGINS,
 
   /** A clone averages with mirror images, which its parent of an earlier version did not. */
   AVERAGING_BEGINS,
   /** The run is too short for its fixed workers (their number, the most that it suits). */
   MANY_WORKERS,
-  /** Muon trains on fixed workers by the method of 0.6.0. */
+  
   UNSCALED_ROUNDS,
   /** The run follows the clock (its time budget, the expected epochs). */
   TIMED,

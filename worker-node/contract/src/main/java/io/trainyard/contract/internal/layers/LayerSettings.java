@@ -18,17 +18,7 @@ import org.jspecify.annotations.Nullable;
  * {@code filters}. The maps hold the values of hyperparameters by key.
  */
 public final class LayerSettings {
-  /**
-   * The key that marks a run whose dropout acts although it has no hidden dense or LSTM layer.
-   * Version 0.6.0 ignored such a dropout, and its runs must resume as they began.
-   */
-  public static final String OUTPUT_DROPOUT = "outputDropout";
 
-  /**
-   * The key that marks a run whose rounds follow its fixed number of workers. Runs of earlier
-   * versions lack it, and must resume as they began.
-   */
-  public static final String SCALED_ROUNDS = "scaledRounds";
 
   /**
    * The key that marks a run with {@code mirror} and {@code mirrorAveraging}. Runs of earlier
@@ -36,8 +26,6 @@ public final class LayerSettings {
    */
   public static final String AVERAGED_ANSWERS = "averagedAnswers";
 
-  private static final List<String> MARKS =
-      List.of(OUTPUT_DROPOUT, SCALED_ROUNDS, AVERAGED_ANSWERS);
 
   private static final List<String> SIZES = List.of("units", "filters");
 
@@ -77,32 +65,6 @@ public final class LayerSettings {
         || layer instanceof LayerSpec.Whiten;
   }
 
-  /** Returns whether the dropout of a network with a dense output needs {@link #OUTPUT_DROPOUT}. */
-  public static boolean lacksOutputDropout(Map<String, ?> values) {
-    return values.get(HyperparameterCatalog.DROPOUT.key()) instanceof Double rate
-        && rate > 0
-        && !values.containsKey(OUTPUT_DROPOUT)
-        && hasOwnLayers(values)
-        && !hasUnits(LayerText.parse(String.valueOf(values.get(LayerText.KEY))));
-  }
-
-  private static boolean hasUnits(List<LayerSpec> layers) {
-    return layers.stream()
-        .anyMatch(
-            layer ->
-                layer instanceof LayerSpec.Residual block
-                    ? hasUnits(block.layers())
-                    : layer instanceof LayerSpec.Dense || layer instanceof LayerSpec.Lstm);
-  }
-
-  /** Returns whether a run shards its batches for Muon, but has no {@link #SCALED_ROUNDS}. */
-  public static boolean lacksScaledRounds(Map<String, ?> values, @Nullable Integer workers) {
-    return workers != null
-        && workers > 1
-        && "muon".equals(values.get(HyperparameterCatalog.OPTIMIZER.key()))
-        && !(values.get(HyperparameterCatalog.FOLDS.key()) instanceof Long folds && folds > 1)
-        && !values.containsKey(SCALED_ROUNDS);
-  }
 
   /** Returns whether the settings ask for mirror averaging, but lack {@link #AVERAGED_ANSWERS}. */
   public static boolean lacksAveragedAnswers(Map<String, ?> values) {
@@ -111,10 +73,10 @@ public final class LayerSettings {
         && !values.containsKey(AVERAGED_ANSWERS);
   }
 
-  /** Returns the values without the marks, which are no settings of a user. */
+  /** Returns the values without {@link #AVERAGED_ANSWERS}, which is no setting of a user. */
   public static Map<String, Object> unmarked(Map<String, Object> values) {
     Map<String, Object> rest = new LinkedHashMap<>(values);
-    MARKS.forEach(rest::remove);
+    rest.remove(AVERAGED_ANSWERS);
     return rest;
   }
 

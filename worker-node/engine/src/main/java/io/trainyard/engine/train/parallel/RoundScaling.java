@@ -11,8 +11,7 @@ import io.trainyard.engine.model.NetworkLayout;
  * is too short by up to the square root of N. Longer steps and an outer rate make up for that, and
  * shorter rounds keep the workers together. Adam and SGD do not need it.
  *
- * <p>Resumed runs and retries must get the same values, so other constants need another mark than
- * {@link LayerSettings#SCALED_ROUNDS}. {@link StrictMath} gives the same bits on every computer.
+ * <p>Resumed runs and retries must get the same values on every computer, so it uses {@link StrictMath}.
  *
  * @param iterations the length of a round, unless the epoch ends earlier
  * @param rateFactor multiplies the learning rate of each step
@@ -34,7 +33,7 @@ public record RoundScaling(int iterations, double rateFactor, float outerRate) {
     }
     int length = RoundLength.of(layout, settings.batchSize(), workers);
     if (workers == 1
-        || !settings.additional().containsKey(LayerSettings.SCALED_ROUNDS)
+        
         || layout.muonMultiplyAdds(settings) == 0) {
       return new RoundScaling(length, 1, 1);
     }

@@ -26,18 +26,13 @@ class RoundScalingTest {
   void moreWorkersTakeLongerStepsOfMuonInShorterRounds(
       String layers, int workers, int iterations, double rateFactor, float outerRate) {
     RoundScaling scaling =
-        of(Map.of("layers", layers, "optimizer", "muon", "scaledRounds", true), workers);
+        of(Map.of("layers", layers, "optimizer", "muon"), workers);
 
     assertThat(scaling.iterations()).isEqualTo(iterations);
     assertThat(scaling.rateFactor()).isCloseTo(rateFactor, within(1e-4));
     assertThat(scaling.outerRate()).isCloseTo(outerRate, within(1e-4f));
   }
 
-  @Test
-  void aRunWithoutTheMarkKeepsPlainAveraging() {
-    assertThat(of(Map.of("layers", "convnet-small", "optimizer", "muon"), 10))
-        .isEqualTo(new RoundScaling(20, 1, 1));
-  }
 
   private static RoundScaling of(Map<String, Object> additional, int workers) {
     var settings = new Hyperparameters(4, 128, 0.007, 1, additional);

@@ -17,7 +17,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
-import io.trainyard.engine.model.ModelLabels;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.ParallelChunkWriter;
@@ -202,7 +202,7 @@ record VersionPacker(
             type.valuesOf(
                     plan.parent().label(at), name -> indices.getOrDefault(name, -1), indices.size())
                 .orElseThrow();
-    Target target = ModelLabels.target(type, layout.itemShape(), 0, Sums.TYPICAL);
+    Target target = ModelKinds.target(type, layout.itemShape(), 0, Sums.TYPICAL);
     int[] strata = plan.texts().strata(target, plan.parent().count(), labels);
     return new FoldBasis(
         (int) first.training().items(),

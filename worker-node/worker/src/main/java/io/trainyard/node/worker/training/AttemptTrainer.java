@@ -123,12 +123,6 @@ record AttemptTrainer(
               + requested
               + " workers: each needs an item of a batch, and room in Redis for its network");
     }
-    // A resumed run of an earlier version got no such warning when it was submitted.
-    if (LayerSettings.lacksScaledRounds(
-        job.hyperparameters().additional(), limit.fixed() ? limit.max() : null)) {
-      reporter.warn(
-          "keeps the method of 0.6.0, by which Muon loses accuracy on several workers; a clone uses the current one");
-    }
     return limit;
   }
 

@@ -133,7 +133,6 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   }
 
   private TrainingJob job(RunToHelp run, Runnable keepAlive) {
-    run.spec().hyperparameters().requireKnown();
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
     LoadedDataset items =
         resources
@@ -152,7 +151,6 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   }
 
   private EncodedDataset encodingJobs(RunToHelp run) {
-    run.spec().hyperparameters().requireKnown();
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
     return encoded(
         manifest,
