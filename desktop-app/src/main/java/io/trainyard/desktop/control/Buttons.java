@@ -15,7 +15,9 @@ import javafx.scene.control.Tooltip;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Creates buttons and menu items. None has a mnemonic, which would hide an underscore in a name. */
+/**
+ * Creates buttons and menu items. None has a mnemonic, which would hide an underscore in a name.
+ */
 public final class Buttons {
   private Buttons() {}
 
@@ -23,7 +25,7 @@ public final class Buttons {
     Button button = new Button(text);
     button.setOnAction(event -> action.run());
     button.setMinWidth(Button.USE_PREF_SIZE);
-    
+
     button.setMnemonicParsing(false);
     return button;
   }
@@ -65,7 +67,8 @@ public final class Buttons {
 
   /** Returns a button that stays pressed while its choice applies. */
   public static ToggleButton toggle(String id, String text) {
-    ToggleButton button = new ToggleButton(text); button.setMnemonicParsing(false);
+    ToggleButton button = new ToggleButton(text);
+    button.setMnemonicParsing(false);
     button.setId(id);
     button.getStyleClass().add("choice");
     return button;
@@ -74,19 +77,22 @@ public final class Buttons {
   /** Creates the items of a menu each time that it opens. */
   public static void fillOnShowing(MenuButton menu, Supplier<List<MenuItem>> items) {
     menu.setMnemonicParsing(false);
-// An empty menu would not open.
+    // An empty menu would not open.
     menu.getItems().add(new MenuItem(""));
     menu.setOnShowing(event -> menu.getItems().setAll(items.get()));
   }
 
   /** Returns a disabled item that says why a menu lacks something. */
   public static MenuItem menuHint(String text) {
-    MenuItem item = menuItem(text, () -> {}); item.setDisable(true);
+    MenuItem item = menuItem(text, () -> {});
+    item.setDisable(true);
     item.getStyleClass().add("hint");
     return item;
   }
 
-  public static MenuItem menuItem(String text, Runnable action) { MenuItem item = new MenuItem(text); item.setMnemonicParsing(false);
+  public static MenuItem menuItem(String text, Runnable action) {
+    MenuItem item = new MenuItem(text);
+    item.setMnemonicParsing(false);
     item.setOnAction(event -> action.run());
     return item;
   }

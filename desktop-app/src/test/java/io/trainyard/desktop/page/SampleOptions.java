@@ -35,6 +35,8 @@ public final class SampleOptions {
               CodedReason.of(ReasonCode.CHOSE_PHOTO_ENCODER, "dinov2-small"),
               CodedReason.of(ReasonCode.ENCODING_SECONDS, 150, 20)));
 
+  public static final ExpectedTimes NO_TIMES = new ExpectedTimes(1, Map.of(), Map.of(), null);
+
   private static final List<String> DEPENDENT = List.of("weightDecay", "warmupEpochs", "mirror");
 
   private SampleOptions() {}
@@ -171,12 +173,19 @@ public final class SampleOptions {
         .put("storedAt", Instant.ofEpochSecond(second).toString());
   }
 
-/** The answer of a master that says nothing about times and settings. */
-public static DatasetDefaultsView defaults(String dataset, List<ModelDefaultsView> models, Recommendation best) {
-return defaults(dataset, models, best, new ExpectedTimes(1, Map.of(), Map.of(), null), List.of());
-}
+  /** The answer of a master that says nothing about times and settings. */
+  public static DatasetDefaultsView defaults(
+      String dataset, List<ModelDefaultsView> models, Recommendation best) {
+    return defaults(dataset, models, best, NO_TIMES, List.of());
+  }
 
-public static DatasetDefaultsView defaults(String dataset, List<ModelDefaultsView> models, Recommendation best, ExpectedTimes times, List<ApplicableSettings> applicable) {
-return new DatasetDefaultsView(dataset, models, best, times, applicable, new DatasetDefaultsView.Rules(List.of()));
-}
+  public static DatasetDefaultsView defaults(
+      String dataset,
+      List<ModelDefaultsView> models,
+      Recommendation best,
+      ExpectedTimes times,
+      List<ApplicableSettings> applicable) {
+    return new DatasetDefaultsView(
+        dataset, models, best, times, applicable, new DatasetDefaultsView.Rules(List.of()));
+  }
 }

@@ -138,7 +138,7 @@ record RecordedAnswer(
             (old, name) ->
                 Optional.ofNullable(fields.remove(old))
                     .ifPresent(value -> fields.set(name, value)));
-fields.remove(List.of("outputDropout", "scaledRounds"));
+    fields.remove(List.of("outputDropout", "scaledRounds"));
     return fields;
   }
 

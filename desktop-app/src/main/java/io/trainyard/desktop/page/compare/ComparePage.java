@@ -33,7 +33,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
@@ -166,7 +165,8 @@ public final class ComparePage extends Page {
 
   private Node chip(ComparedRun run) {
     Circle dot = new Circle(4, context.activeTheme().palette().series(run.colour()));
-    Button open = new Button(run.label(), dot); open.setMnemonicParsing(false);
+    Button open = new Button(run.label(), dot);
+    open.setMnemonicParsing(false);
     open.getStyleClass().add("compare-open");
     open.setMaxWidth(MAX_NAME_WIDTH);
     open.setOnAction(event -> context.navigation().openRun(run.runId()));
@@ -210,7 +210,8 @@ public final class ComparePage extends Page {
   private void showAddMenu() {
     ContextMenu menu = new ContextMenu();
     for (RunView run : viewModel.addableRuns().stream().limit(MAX_OFFERED).toList()) {
-      menu.getItems().add(Buttons.menuItem(RunTexts.name(run), () -> viewModel.add(run.runId())));}
+      menu.getItems().add(Buttons.menuItem(RunTexts.name(run), () -> viewModel.add(run.runId())));
+    }
     if (menu.getItems().isEmpty()) {
       menu.getItems().add(Buttons.menuHint(texts.get("compare.none")));
     }

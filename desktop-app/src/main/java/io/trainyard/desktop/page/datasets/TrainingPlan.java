@@ -8,7 +8,6 @@ import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.DatasetDefaultsView;
-import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.desktop.context.PageContext;
@@ -19,10 +18,8 @@ import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +49,7 @@ record TrainingPlan(
     TrainyardClient client = context.client();
     DatasetDefaultsView defaults = client.datasets().defaults(dataset);
     Recommendation best = defaults.recommended();
-    
+
     EncoderView weights =
         Encoder.of(best.hyperparameters())
             .map(encoder -> client.encoders().find(encoder.key()))

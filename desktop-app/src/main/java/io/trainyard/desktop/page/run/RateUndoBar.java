@@ -1,6 +1,6 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.client.compare.EarlyStopping;
+import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.compare.EarlyStopping;
+import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.internal.facts.WorkerSentences;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.AttemptView;

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +70,6 @@ public record ModelOptions(
     return new ModelOptions(
         null, defaults.models(), null, null, defaults.applicable(), defaults.rules().dependent());
   }
-
 
   /**
    * Replaces the dependent defaults by those of the master's preview of a request without them. All

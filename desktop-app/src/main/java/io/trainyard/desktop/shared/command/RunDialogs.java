@@ -1,9 +1,9 @@
 package io.trainyard.desktop.shared.command;
 
 import io.trainyard.client.Export;
-import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;

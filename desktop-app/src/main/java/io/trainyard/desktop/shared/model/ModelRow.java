@@ -1,7 +1,7 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.model.ModelView;

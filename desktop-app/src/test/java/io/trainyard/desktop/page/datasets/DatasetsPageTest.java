@@ -15,7 +15,6 @@ import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.SubmitAnswer;
@@ -158,13 +157,12 @@ class DatasetsPageTest {
             () -> {
               String before = barText();
               answer.set(
-                  new DatasetDefaultsView(
+                  SampleOptions.defaults(
                       "d",
                       List.of(),
                       SampleOptions.longTraining(),
                       new ExpectedTimes(300, Map.of(), Map.of(), null),
-                      null,
-                      null));
+                      List.of()));
               ((TrainBar) root.lookup(".train-bar")).retry();
               layOut();
               return List.of(before, barText());
@@ -177,13 +175,12 @@ class DatasetsPageTest {
   private void recommend(EncoderView.State weights) {
     master.on(
         "/api/v1/datasets/",
-        new DatasetDefaultsView(
+        SampleOptions.defaults(
             "d",
             List.of(),
-            SampleOptions.photos().recommendation(),
+            Objects.requireNonNull(SampleOptions.photos().recommendation()),
             new ExpectedTimes(20, Map.of(), Map.of(), null),
-            null,
-            null));
+            List.of()));
     master.on("/api/v1/encoders/", EncoderView.of(Encoder.DINOV2_SMALL, weights, 0, null));
   }
 

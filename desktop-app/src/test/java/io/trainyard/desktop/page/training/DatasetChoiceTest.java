@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
@@ -70,7 +69,7 @@ class DatasetChoiceTest {
           .on("/api/v1/datasets", Map.of("datasets", List.of()))
           .on(
               "/api/v1/datasets/mnist/defaults",
-              new DatasetDefaultsView("mnist", models, null, null, null, null));
+              SampleOptions.defaults("mnist", models, SampleOptions.longTraining()));
       List<String> fields =
           WindowThread.get(
               () -> {

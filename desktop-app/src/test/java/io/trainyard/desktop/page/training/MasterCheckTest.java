@@ -6,7 +6,6 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
@@ -169,9 +168,7 @@ class MasterCheckTest {
             ModelType.CNN, Hyperparameters.of(2, 16, 0.001, 42), SampleOptions.CHOICE, null);
     master
         .on("/api/v1/datasets", Map.of("datasets", Stream.ofNullable(photos.dataset()).toList()))
-        .on(
-            "/api/v1/datasets/id/defaults",
-            new DatasetDefaultsView("id", List.of(), cnn, null, null, null))
+        .on("/api/v1/datasets/id/defaults", SampleOptions.defaults("id", List.of(), cnn))
         .onEach("/api/v1/tasks/", answer::get);
     WaitForAsyncUtils.asyncFx(
             () -> {

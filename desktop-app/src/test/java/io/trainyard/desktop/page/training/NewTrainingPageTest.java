@@ -13,9 +13,9 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -289,7 +290,15 @@ class NewTrainingPageTest {
     ObjectNode table = (ObjectNode) datasets.get("datasets").get(0);
     table.put("kind", DatasetManifest.TABULAR_CLASSIFICATION).putArray("itemShape").add(4);
     String id = table.get("id").asText();
-    var view = new DatasetDefaultsView(id, List.of(defaults), null, null, null, null);
+    var view =
+        SampleOptions.defaults(
+            id,
+            List.of(defaults),
+            new Recommendation(
+                defaults.model(),
+                Objects.requireNonNull(defaults.hyperparameters()),
+                SampleOptions.CHOICE,
+                null));
     master.on("/api/v1/datasets", datasets).on("/api/v1/datasets/" + id + "/defaults", view);
   }
 
@@ -337,8 +346,12 @@ class NewTrainingPageTest {
         .on("/api/v1/datasets", Map.of("datasets", Stream.ofNullable(photos.dataset()).toList()))
         .on(
             "/api/v1/datasets/id/defaults",
-            new DatasetDefaultsView(
-                "id", photos.models(), photos.recommendation(), null, photos.applicable(), null))
+            SampleOptions.defaults(
+                "id",
+                photos.models(),
+                Objects.requireNonNull(photos.recommendation()),
+                SampleOptions.NO_TIMES,
+                photos.applicable()))
         .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
     WaitForAsyncUtils.asyncFx(
             () -> {

@@ -123,8 +123,7 @@ class TimeChoiceTest {
 
   @Test
   void offersNoTimeWhereTheMasterListsNone() throws Exception {
-    defaults =
-        new DatasetDefaultsView("own", List.of(), SampleOptions.longTraining(), null, null, null);
+    defaults = SampleOptions.defaults("own", List.of(), SampleOptions.longTraining());
 
     inPage(() -> assertThat(content.lookup("#time-choice").isVisible()).isFalse());
   }

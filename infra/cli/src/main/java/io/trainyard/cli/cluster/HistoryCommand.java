@@ -64,7 +64,7 @@ public final class HistoryCommand extends ClusterCommand {
   private int print(LoadHistory load, String disk) {
     Table table = new Table("TIME", ">PROCESSOR", ">MEMORY", disk, ">PER SECOND", ">LATENCY");
     for (Sample sample : load.samples()) {
-      if ( load.period().gaps().stream().anyMatch(gap -> gap.to().equals(sample.at()))) {
+      if (load.period().gaps().stream().anyMatch(gap -> gap.to().equals(sample.at()))) {
         table.row("(not running)", "", "", "", "", "");
       }
       table.row(

@@ -31,7 +31,7 @@ final class FailedDownload {
       return false;
     }
     Recommendation next = client.datasets().defaults(ended.training().dataset()).recommended();
-    return  !Encoder.of(next.hyperparameters()).equals(ended.work().encoder());
+    return !Encoder.of(next.hyperparameters()).equals(ended.work().encoder());
   }
 
   private static boolean isEncoderGiven(ModelChoice choice) {

@@ -93,7 +93,7 @@ class DatasetChangeCommandTest {
   void anEditedTableOfProposalsIsAcceptedBack() throws IOException {
     ObjectNode model = (ObjectNode) golden(Route.MODEL);
     String route = "/api/v1/models/" + model.get("runId").asText();
-    cluster.on("/api/v1/models", Map.of("models", List.of(model)));
+    cluster.on("/api/v1/models", Map.of("models", List.of(model), "total", 1));
     cluster.on(route + "/inputs", golden(Route.MODEL_INPUTS));
     cluster.on(
         route + "/predictions",

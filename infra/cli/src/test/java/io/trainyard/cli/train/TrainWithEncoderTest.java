@@ -12,6 +12,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.EncodingProgress;
+import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
@@ -212,9 +213,9 @@ class TrainWithEncoderTest {
             "d1",
             List.of(),
             new Recommendation(ModelType.MLP, next, CHOICE, null),
-            null,
-            null,
-            null));
+            new ExpectedTimes(1, Map.of(), Map.of(), null),
+            List.of(),
+            new DatasetDefaultsView.Rules(List.of())));
     cluster.on("/api/v1/runs/r-2", ExampleRuns.succeeded("r-2"));
   }
 }

@@ -158,7 +158,7 @@ class ClusterMembersTest {
       cluster.arrived(name);
     }
     cluster.revoke(idOf(revoked));
-    
+
     assertThat(cluster.content().invitations())
         .extracting(one -> one.until().isAfter(clock.now))
         .containsExactly(false, true, false);

@@ -14,12 +14,4 @@ public final class EarlyStopping {
     RunResult result = run.result();
     return result != null && TrainingSentences.stoppedEarly(run) ? result.epochs() : null;
   }
-
-  /**
-   * Returns the number of epochs that a run was finally asked to train. An epoch that begins while
-   * a request for fewer epochs is on its way still counts, because the run finishes it.
-   */
-  public static int plannedEpochs(RunView run) {
-    return TrainingSentences.plannedEpochs(run);
-  }
 }

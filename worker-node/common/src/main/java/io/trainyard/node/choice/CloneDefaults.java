@@ -1,6 +1,5 @@
 package io.trainyard.node.choice;
 
-import static io.trainyard.contract.run.HyperparameterCatalog.DROPOUT;
 import static io.trainyard.contract.run.HyperparameterCatalog.EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
@@ -89,7 +88,7 @@ public record CloneDefaults(
     if (otherData && inherits(MIRROR, clone) && mirrors(clone) && !suitsMirroring(data)) {
       notes.add(SettingNote.MIRROR_KEPT.reason());
     }
-    
+
     if (clone.hyperparameters().additional().containsKey(LayerSettings.AVERAGED_ANSWERS)
         && LayerSettings.lacksAveragedAnswers(parent.hyperparameters().additional())) {
       notes.add(SettingNote.AVERAGING_BEGINS.reason());

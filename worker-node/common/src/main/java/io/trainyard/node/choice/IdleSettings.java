@@ -71,7 +71,6 @@ public record IdleSettings(TrainingSpec run, Collection<String> given, TrainingD
     int epochs = settings.epochs();
     double warmup = value(WARMUP_EPOCHS);
     return switch (note) {
-      
       case IDLE_GRADIENT -> isGiven(GRADIENT, "exact") && !samples(layout);
       case IDLE_ADAMW -> isGiven(OPTIMIZER, "adamw") && value(WEIGHT_DECAY) == 0;
       case IDLE_MUON -> isGiven(OPTIMIZER, "muon") && layout.muonMultiplyAdds(settings) == 0;
@@ -132,9 +131,7 @@ public record IdleSettings(TrainingSpec run, Collection<String> given, TrainingD
     if (workers == null || settings.folds() > 1) {
       return Optional.empty();
     }
-    if (LayerSettings.lacksScaledRounds(settings.additional(), workers)) {
-      return Optional.of(SettingNote.UNSCALED_ROUNDS.reason());
-    }
+
     long trainingItems = data.view().trainingItems();
     long batches = (trainingItems + settings.batchSize() - 1) / settings.batchSize();
     long most = Math.max(HARMLESS_WORKERS, batches * settings.epochs() / MIN_ITERATIONS_PER_WORKER);

@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The load of a service or computer in the last hours; the oldest sample first.
-  */
+/** The load of a service or computer in the last hours; the oldest sample first. */
 public record LoadHistory(List<Sample> samples, Period period) {
   /** Load is kept for a day. */
   public static final int MAX_HOURS = 24;

@@ -1,13 +1,12 @@
 package io.trainyard.contract.cluster;
 
-import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes that the cluster has stored, without their replicas.
  *
  * @param unusedEncoderBytes of the encoders that no run uses; not a part of {@code encoderBytes}
  * @param deletedBytes of what was deleted and awaits the garbage collection; not a part of the
- *     others. 
+ *     others.
  */
 public record StorageReport(
     long datasetBytes,

@@ -40,8 +40,8 @@ final class StoredJsonUpgrader extends BeanDeserializerModifier {
     rename(settings, "soundEncoder", "encoder");
     rename(settings, "newerOptimizer", "optimizer");
     rename(settings, "newerSchedule", "schedule");
-// These told new runs from paused ones of 0.6.0, which now resume with today's methods.
-settings.remove(List.of("outputDropout", "scaledRounds"));
+    // These told new runs from paused ones of 0.6.0, which now resume with today's methods.
+    settings.remove(List.of("outputDropout", "scaledRounds"));
   }
 
   /** Up to 0.7.0, tags and boxes had a flag each, and another flag was meant for older workers. */

@@ -1,16 +1,13 @@
 package io.trainyard.contract.model;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All models or a page of them, newest first.
  *
  * @param total number of models on all pages
  */
-public record ModelList(
-    List<ModelView> models, int total) {
+public record ModelList(List<ModelView> models, int total) {
   public ModelList {
     models = List.copyOf(models);
   }

@@ -2,7 +2,6 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The defaults for training on a dataset.

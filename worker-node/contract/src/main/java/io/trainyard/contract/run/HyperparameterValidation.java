@@ -50,7 +50,8 @@ final class HyperparameterValidation {
     for (String key : LayerSettings.unmarked(values).keySet()) {
       if (find(key).isEmpty()) {
         throw new TrainyardException(
-            ErrorCode.INVALID_HYPERPARAMETER, "There is no hyperparameter " + Words.printable(key) + ".");
+            ErrorCode.INVALID_HYPERPARAMETER,
+            "There is no hyperparameter " + Words.printable(key) + ".");
       }
     }
   }
@@ -87,9 +88,7 @@ final class HyperparameterValidation {
    * the model type's defaults, so that equal settings are stored in one way.
    */
   static Map<String, Object> chosen(
-      Map<String, Object> given,
-      Map<String, Object> defaults,
-      ModelType model) {
+      Map<String, Object> given, Map<String, Object> defaults, ModelType model) {
     LayerSettings.requireOneWay(given);
     Map<String, Object> chosen = LayerSettings.merged(LayerSettings.unmarked(defaults), given);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.additional()) {
@@ -105,11 +104,11 @@ final class HyperparameterValidation {
         chosen.remove(known.key());
       }
     }
-    
+
     if (LayerSettings.lacksAveragedAnswers(chosen)) {
       chosen.put(LayerSettings.AVERAGED_ANSWERS, true);
     }
-    
+
     return chosen;
   }
 

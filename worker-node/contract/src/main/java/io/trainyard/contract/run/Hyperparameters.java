@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.kind.DatasetKind;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
@@ -20,7 +19,7 @@ import java.util.Map;
  * @param learningRate learning rate of the optimizer, above 0 and at most 10
  * @param seed seed for the initial weights and the order of items; any number
  * @param additional the hyperparameters of {@link HyperparameterCatalog#additional} that differ
- *     from the model type's defaults, by key; in JSON, they are fields beside the others. 
+ *     from the model type's defaults, by key; in JSON, they are fields beside the others.
  */
 public record Hyperparameters(
     int epochs,
@@ -62,7 +61,7 @@ public record Hyperparameters(
   }
 
   /** Throws INVALID_HYPERPARAMETER for an unknown key, which a damaged file can contain. */
-public void requireKnown() {
+  public void requireKnown() {
     HyperparameterValidation.requireKnown(additional);
   }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoredJsonUpgraderTest {
   private static final String SETTINGS =
@@ -48,11 +49,12 @@ class StoredJsonUpgraderTest {
     assertThat(Json.read(stored, RunSpec.class).training().label()).isEqualTo(kind);
   }
 
-@ParameterizedTest
-@ValueSource(strings = {"outputDropout", "scaledRounds"})
-void theMarksOfAPausedRunAreDropped(String mark) throws IOException {
- byte[] stored = SETTINGS.formatted(mark, true).getBytes(UTF_8);
+  @ParameterizedTest
+  @ValueSource(strings = {"outputDropout", "scaledRounds"})
+  void theMarksOfAPausedRunAreDropped(String mark) throws IOException {
+    byte[] stored = SETTINGS.formatted(mark, true).getBytes(UTF_8);
 
- assertThat(Json.read(stored, Hyperparameters.class)).isEqualTo(Hyperparameters.of(1, 2, 0.1, 3));
-}
+    assertThat(Json.read(stored, Hyperparameters.class))
+        .isEqualTo(Hyperparameters.of(1, 2, 0.1, 3));
+  }
 }

@@ -89,7 +89,9 @@ class HyperparameterCatalogTest {
     assertThat(Json.text(read)).isEqualTo(newer);
     assertThatThrownBy(read::requireKnown)
         .isInstanceOfSatisfying(
-            TrainyardException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_HYPERPARAMETER)) .hasMessage("There is no hyperparameter colour.");
+            TrainyardException.class,
+            e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_HYPERPARAMETER))
+        .hasMessage("There is no hyperparameter colour.");
   }
 
   @Test

@@ -222,10 +222,9 @@ public record NetworkLayout(
 
   /** Returns the description with the hyperparameter {@code dropout}, which only training needs. */
   NetworkDescription withDropout(Hyperparameters settings) {
-    double rate =  settings.get(HyperparameterCatalog.DROPOUT, model);
+    double rate = settings.get(HyperparameterCatalog.DROPOUT, model);
     return architecture.describe(itemShape, target.outputSize(), rate);
   }
-
 
   /** Returns empty if a run with these settings answers for a picture without its mirror image. */
   public Optional<MirrorAveraging> mirrorAveraging(Hyperparameters settings) {

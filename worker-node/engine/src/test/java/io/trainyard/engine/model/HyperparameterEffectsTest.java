@@ -67,7 +67,6 @@ class HyperparameterEffectsTest {
     assertThat(trained(submitted.additional()))
         .isEqualTo(trained(Map.of("layers", layers + ", dropout 0.8")))
         .isNotEqualTo(without);
-    
   }
 
   private static float[] trained(Map<String, Object> settings) {

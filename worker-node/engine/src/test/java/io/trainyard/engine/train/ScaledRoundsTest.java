@@ -7,7 +7,6 @@ import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.LocalHelpers.Behaviour;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,16 +20,20 @@ class ScaledRoundsTest {
   private static final double RATE = 0.001;
 
   private final Trainer trainer = new Trainer(System::nanoTime);
-  private final TrainingJob scaled = SmallJobs.of(2400, new Hyperparameters(2, 80, RATE, 5, Map.of("layers", "dense 24, batchnorm, relu", "optimizer", "muon")));
-
+  private final TrainingJob scaled =
+      SmallJobs.of(
+          2400,
+          new Hyperparameters(
+              2, 80, RATE, 5, Map.of("layers", "dense 24, batchnorm, relu", "optimizer", "muon")));
 
   @Test
-  void tenWorkersComeCloserToTheLossOfOne() throws IOException {
+  void tenWorkersReachTheLossOfOne() throws IOException {
     double alone = train(scaled, HelperWorkers.NONE).test().loss();
-    
+
     double now = train(scaled, helpers(scaled, Behaviour.TAKES_NOTHING)).test().loss();
 
-    assertThat(now).as("alone "+alone).isLessThan(0);
+    // With plain averaging, their loss would be higher than that of one worker.
+    assertThat(now).isLessThan(alone);
   }
 
   @Test
@@ -60,7 +63,6 @@ class ScaledRoundsTest {
     assertThat(state(rest, helpers(rest, Behaviour.TAKES_NOTHING)))
         .isEqualTo(state(scaled, helpers(scaled, Behaviour.TAKES_NOTHING)));
   }
-
 
   private static LocalHelpers helpers(TrainingJob job, Behaviour... behaviours) {
     return new LocalHelpers(job, round -> WORKERS, List.of(behaviours));

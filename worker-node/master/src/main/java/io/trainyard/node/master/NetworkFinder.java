@@ -72,7 +72,7 @@ public record NetworkFinder(Datasets datasets, StoredFiles models) {
   /** A run that has waited for its dataset may not fit it; its own error then says why. */
   private static Optional<NetworkLayout> layout(Run run, TrainingData data) {
     try {
-      
+
       return Optional.of(data.layout(run.training().model(), run.training().hyperparameters()));
     } catch (TrainyardException e) {
       LOG.atDebug().addKeyValue("runId", run.id()).setCause(e).log("The settings give no network");

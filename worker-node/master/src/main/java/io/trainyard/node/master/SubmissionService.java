@@ -153,9 +153,7 @@ public final class SubmissionService {
     return priority == null || priority == 0 ? spec : List.of(spec, priority);
   }
 
-  /**
-   * Removes the marks of {@link LayerSettings}, which the stored hashes of earlier versions lack.
-   */
+  /** Removes the mark of {@link LayerSettings}, which the stored hashes of requests lack. */
   private static TrainingSpec unmarked(TrainingSpec spec) {
     Hyperparameters all = spec.hyperparameters();
     Map<String, Object> rest = LayerSettings.unmarked(all.additional());

@@ -181,7 +181,6 @@ class CloneSettingsTest {
     assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.MIRROR_KEPT.reason());
   }
 
-
   @Test
   void mirroringBringsAveragingUnlessItIsSwitchedOff() throws IOException {
     Run usual = submit(CNN, "{'dataset':'badges'}");

@@ -7,9 +7,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.text.Sentences;
-import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
-import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.TaskRequest;
@@ -53,8 +51,6 @@ class FixedWorkersTest {
         "'workers':2,'folds':3 | false",
         "'workers':1,'scaledRounds':true | false"
       })
-
-
   @Test
   void aRequestThatIsRepeatedAfterAnUpgradeFindsItsRun() throws IOException {
     String id = RunIds.ofKey("key");
@@ -91,7 +87,6 @@ class FixedWorkersTest {
     return journal.scenario.run(submissions.submit(CNN, request(fields), null).runId());
   }
 
-
   private static TaskRequest request(String fields) throws IOException {
     return read("{'dataset':'badges'," + fields + "}", TaskRequest.class);
   }
@@ -99,7 +94,6 @@ class FixedWorkersTest {
   private static <T> T read(String json, Class<T> type) throws IOException {
     return Json.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), type);
   }
-
 
   private static List<CodedReason> notes(Run run) {
     ModelChoice choice = run.spec().training().choice();

@@ -19,10 +19,8 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
-import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.lookup.SearchLookup;
@@ -270,5 +268,4 @@ class SearchServiceTest {
     assertThat(Objects.requireNonNull(searches.submit(request, null, null).choice()).codedReasons())
         .containsExactly(SettingNote.IDLE_ADAMW.reason());
   }
-
 }

@@ -2,13 +2,13 @@ package io.trainyard.desktop.page.run.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
@@ -29,13 +29,12 @@ class FineTuneButtonTest {
     try (TestMaster master = new TestMaster()) {
       master.on(
           "/api/v1/datasets/id/defaults",
-          new DatasetDefaultsView(
+          SampleOptions.defaults(
               "id",
               List.of(),
-              null,
+              SampleOptions.longTraining(),
               new ExpectedTimes(1, Map.of(), Map.of("minilm", 240L), null),
-              null,
-              null));
+              List.of()));
       WindowThread.get(
           () -> {
             FineTuneButton button =

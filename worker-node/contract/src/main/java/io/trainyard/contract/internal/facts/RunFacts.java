@@ -2,7 +2,6 @@ package io.trainyard.contract.internal.facts;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.TimeText;
@@ -148,24 +147,22 @@ public record RunFacts(
   /** Lists the basic hyperparameters, the optimizer, and those that differ from their defaults. */
   private List<Fact> ofSettings() {
     Hyperparameters settings = run.training().hyperparameters();
-    return
-        HyperparameterCatalog.all().stream()
-            .filter(
-                setting ->
-                    setting.group() == HyperparameterDefinition.Group.BASIC
-                        || setting == HyperparameterCatalog.OPTIMIZER
-                        || settings.additional().containsKey(setting.key()))
-            // A time takes the place of the epochs.
-            .filter(
-                setting ->
-                    setting != HyperparameterCatalog.EPOCHS || TimeText.secondsOf(settings) == 0)
-            .map(
-                setting ->
-                    setting(
-                        setting.label(sentences.locale()),
-                        Optional.ofNullable(settings.additional().get(setting.key()))
-                            .orElseGet(() -> settings.get(setting, run.training().model())))).toList();
-    
+    return HyperparameterCatalog.all().stream()
+        .filter(
+            setting ->
+                setting.group() == HyperparameterDefinition.Group.BASIC
+                    || setting == HyperparameterCatalog.OPTIMIZER
+                    || settings.additional().containsKey(setting.key()))
+        // A time takes the place of the epochs.
+        .filter(
+            setting -> setting != HyperparameterCatalog.EPOCHS || TimeText.secondsOf(settings) == 0)
+        .map(
+            setting ->
+                setting(
+                    setting.label(sentences.locale()),
+                    Optional.ofNullable(settings.additional().get(setting.key()))
+                        .orElseGet(() -> settings.get(setting, run.training().model()))))
+        .toList();
   }
 
   private List<Fact> ofWorkers() {

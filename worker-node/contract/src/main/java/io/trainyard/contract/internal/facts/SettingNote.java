@@ -29,7 +29,7 @@ public enum SettingNote {
   AVERAGING_BEGINS,
   /** The run is too short for its fixed workers (their number, the most that it suits). */
   MANY_WORKERS,
-  
+
   UNSCALED_ROUNDS,
   /** The run follows the clock (its time budget, the expected epochs). */
   TIMED,

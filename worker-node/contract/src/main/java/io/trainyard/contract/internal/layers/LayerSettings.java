@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rule that a run's hidden layers come either from {@code layers}, or from {@code units} and
@@ -19,13 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LayerSettings {
 
-
   /**
    * The key that marks a run with {@code mirror} and {@code mirrorAveraging}. Runs of earlier
    * versions lack it, and their models must answer as before.
    */
   public static final String AVERAGED_ANSWERS = "averagedAnswers";
-
 
   private static final List<String> SIZES = List.of("units", "filters");
 
@@ -64,7 +61,6 @@ public final class LayerSettings {
         || layer instanceof LayerSpec.Residual
         || layer instanceof LayerSpec.Whiten;
   }
-
 
   /** Returns whether the settings ask for mirror averaging, but lack {@link #AVERAGED_ANSWERS}. */
   public static boolean lacksAveragedAnswers(Map<String, ?> values) {

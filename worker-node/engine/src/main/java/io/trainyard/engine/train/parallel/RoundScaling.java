@@ -1,6 +1,5 @@
 package io.trainyard.engine.train.parallel;
 
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.model.NetworkLayout;
 
@@ -11,7 +10,8 @@ import io.trainyard.engine.model.NetworkLayout;
  * is too short by up to the square root of N. Longer steps and an outer rate make up for that, and
  * shorter rounds keep the workers together. Adam and SGD do not need it.
  *
- * <p>Resumed runs and retries must get the same values on every computer, so it uses {@link StrictMath}.
+ * <p>Resumed runs and retries must get the same values on every computer, so it uses {@link
+ * StrictMath}.
  *
  * @param iterations the length of a round, unless the epoch ends earlier
  * @param rateFactor multiplies the learning rate of each step
@@ -32,9 +32,8 @@ public record RoundScaling(int iterations, double rateFactor, float outerRate) {
       return new RoundScaling(FINE_TUNING_ITERATIONS, 1, 1);
     }
     int length = RoundLength.of(layout, settings.batchSize(), workers);
-    if (workers == 1
-        
-        || layout.muonMultiplyAdds(settings) == 0) {
+    if (workers == 1 || layout.muonMultiplyAdds(settings) == 0) {
+
       return new RoundScaling(length, 1, 1);
     }
     boolean quickToSend = layout.parameterCount() <= RoundLength.LARGE_NETWORK_PARAMETERS;

@@ -8,7 +8,6 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,14 +24,12 @@ class RoundScalingTest {
   })
   void moreWorkersTakeLongerStepsOfMuonInShorterRounds(
       String layers, int workers, int iterations, double rateFactor, float outerRate) {
-    RoundScaling scaling =
-        of(Map.of("layers", layers, "optimizer", "muon"), workers);
+    RoundScaling scaling = of(Map.of("layers", layers, "optimizer", "muon"), workers);
 
     assertThat(scaling.iterations()).isEqualTo(iterations);
     assertThat(scaling.rateFactor()).isCloseTo(rateFactor, within(1e-4));
     assertThat(scaling.outerRate()).isCloseTo(outerRate, within(1e-4f));
   }
-
 
   private static RoundScaling of(Map<String, Object> additional, int workers) {
     var settings = new Hyperparameters(4, 128, 0.007, 1, additional);

@@ -1,6 +1,5 @@
 package io.trainyard.node.worker.training;
 
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.engine.train.Trainer;
