@@ -27,6 +27,7 @@ import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.worker.Worker;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
+import io.trainyard.store.testing.ClosedPort;
 import io.trainyard.store.testing.TestStores;
 import java.time.Clock;
 import java.time.Duration;
@@ -164,7 +165,7 @@ class SearchIT {
       worker =
           Worker.announce(
               id,
-              "http://127.0.0.1:1",
+              "http://" + ClosedPort.ADDRESS,
               Optional.empty(),
               () -> null,
               log,

@@ -25,9 +25,6 @@ public record DataWarning(
 
   /** The options of the upload with the proposed change. */
   public UploadOptions applyTo(UploadOptions present) {
-    Map<String, String> fields = present.fields();
-    fields.putAll(options);
-    options.keySet().forEach(name -> fields.remove(name, ""));
-    return UploadOptions.of(fields);
+    return present.with(options);
   }
 }

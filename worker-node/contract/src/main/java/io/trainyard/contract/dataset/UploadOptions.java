@@ -165,6 +165,19 @@ public record UploadOptions(
     return fields;
   }
 
+  /** Returns a copy with these form fields changed. An empty value removes the field. */
+  public UploadOptions with(Map<String, String> changes) {
+    Map<String, String> all = fields();
+    all.putAll(changes);
+    changes.keySet().forEach(name -> all.remove(name, ""));
+    return of(all);
+  }
+
+  /** The column whose equal cells stay in one split; null if the user has named none. */
+  public @Nullable String groupColumn() {
+    return NO_GROUP.equals(group) ? null : group;
+  }
+
   /** The form field that gives the gaps of one more column a meaning. */
   public Map<String, String> gapsField(String column, Missing meaning) {
     Map<String, Missing> all = new TreeMap<>(gaps);

@@ -85,9 +85,7 @@ public final class RecordingDatasetReader implements DataReader {
       List<String> sensors = first.sensors().common();
       if (first.foundNoSensor() && options.series().joinFiles() == null) {
         // Despite their names, the tables have several recordings each.
-        Map<String, String> fields = options.fields();
-        fields.putAll(APART);
-        return read(upload.with(UploadOptions.of(fields)));
+        return read(upload.with(options.with(APART)));
       }
       TrackFile chosen =
           tracks instanceof SensorTracks all ? all.only(sensors, first.hasLabelColumn()) : tracks;

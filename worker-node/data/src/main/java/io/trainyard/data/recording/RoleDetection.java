@@ -160,7 +160,7 @@ public final class RoleDetection {
     FreeColumns others = all.without(label).without(id);
     Optional<TableColumn> time =
         asked("timeColumn", options.series().timeColumn(), SeriesSource::timeColumn, others);
-    String group = UploadOptions.NO_GROUP.equals(options.group()) ? null : options.group();
+    String group = options.groupColumn();
     Optional<TableColumn> person = Optional.ofNullable(group).map(name -> column("group", name));
     FreeColumns rest = others.without(time).without(person).without(leftOut(all));
     List<TableColumn> channels = trainedChannels(rest);

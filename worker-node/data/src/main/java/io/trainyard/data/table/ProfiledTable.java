@@ -119,9 +119,10 @@ public record ProfiledTable(
 
   public static List<String> namesIn(UploadOptions options) {
     SeriesOptions series = options.series();
-    String group = UploadOptions.NO_GROUP.equals(options.group()) ? null : options.group();
+
     return Stream.of(
-            Stream.of(options.label(), group, series.idColumn(), series.timeColumn()),
+            Stream.of(
+                options.label(), options.groupColumn(), series.idColumn(), series.timeColumn()),
             options.textColumns().stream(),
             options.columnUses().keySet().stream())
         .<String>flatMap(names -> names.filter(Objects::nonNull))

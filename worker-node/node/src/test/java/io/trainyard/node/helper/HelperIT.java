@@ -26,6 +26,7 @@ import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.store.cache.WorkerExchange;
 import io.trainyard.store.redis.RedisExchange;
 import io.trainyard.store.redis.RedisSettings;
+import io.trainyard.store.testing.ClosedPort;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
 import java.io.IOException;
@@ -116,7 +117,9 @@ class HelperIT {
             train(
                 "without",
                 new RedisSettings(
-                    URI.create("redis://127.0.0.1:1"), RedisSettings.DEFAULT_TIMEOUT, false),
+                    URI.create("redis://" + ClosedPort.ADDRESS),
+                    RedisSettings.DEFAULT_TIMEOUT,
+                    false),
                 epoch -> {}))
         .isEqualTo(alone);
   }

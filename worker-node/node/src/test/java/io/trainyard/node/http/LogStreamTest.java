@@ -7,6 +7,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.node.config.Role;
 import io.trainyard.node.service.EventStreams.Subscriber;
 import io.trainyard.node.service.ServerSentEvent;
+import io.trainyard.store.testing.ClosedPort;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -39,7 +40,7 @@ class LogStreamTest {
             TestWebServer.limitsOf(test),
             "trainyard.http.max-streams=2",
             // At the default address, a local cluster of the developer could answer.
-            "trainyard.master.urls=http://127.0.0.1:9");
+            "trainyard.master.urls=http://" + ClosedPort.ADDRESS);
   }
 
   @AfterEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.node.config.Role;
+import io.trainyard.store.testing.ClosedPort;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -23,7 +24,7 @@ class MasterForwardingTest {
    * No program listens here. It comes first in the list, so the worker always has to try the next
    * address.
    */
-  private static final String NOBODY = "http://127.0.0.1:9";
+  private static final String NOBODY = "http://" + ClosedPort.ADDRESS;
 
   private Path home;
   private TestWebServer master;

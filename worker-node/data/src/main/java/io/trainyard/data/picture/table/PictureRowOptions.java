@@ -56,7 +56,7 @@ public record PictureRowOptions(UploadOptions options) {
     if (options.predict() == LabelKind.TAGS) {
       return Optional.of("predict");
     }
-    if (options.group() != null && !options.group().equals(UploadOptions.NO_GROUP)) {
+    if (options.groupColumn() != null) {
       return Optional.of("group");
     }
     if (options.split() == SplitKind.TIME) {

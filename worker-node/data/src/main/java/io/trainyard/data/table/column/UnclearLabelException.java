@@ -22,9 +22,7 @@ public final class UnclearLabelException extends TrainyardException {
 
   /** Returns the options with the guessed column of classes as the label. */
   public UploadOptions guess(UploadOptions options) {
-    Map<String, String> fields = options.fields();
-    fields.put("label", classes);
-    return UploadOptions.of(fields);
+    return options.with(Map.of("label", classes));
   }
 
   public DataWarning warning() {

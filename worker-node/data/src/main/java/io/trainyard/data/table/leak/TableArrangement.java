@@ -4,7 +4,6 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.SplitKind;
-import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.GroupMembers;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
@@ -117,9 +116,7 @@ public final class TableArrangement {
   }
 
   private boolean isCompared(long rows) {
-    String asked = table.options().group();
-    if (rows > SplitChoice.MAX_COMPARED
-        && (byTime || (asked != null && !asked.equals(UploadOptions.NO_GROUP)))) {
+    if (rows > SplitChoice.MAX_COMPARED && (byTime || table.options().groupColumn() != null)) {
       throw DatasetErrors.invalidOption(
           option(),
           "At most %d rows can be split by groups or by time. Split the table yourself, and add one part as the test set."

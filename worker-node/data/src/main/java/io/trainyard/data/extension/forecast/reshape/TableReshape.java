@@ -46,9 +46,6 @@ record TableReshape(
   }
 
   UploadOptions applyTo(UploadOptions given) {
-    Map<String, String> fields = given.fields();
-    fields.putAll(options);
-    options.keySet().forEach(name -> fields.remove(name, ""));
-    return UploadOptions.of(fields);
+    return given.with(options);
   }
 }

@@ -130,9 +130,8 @@ final class WideForms {
 
   /** For a table of which the user has chosen one column. */
   static Optional<DataWarning> offerAll(FormSearch table) {
-    Map<String, String> fields = table.options().fields();
-    fields.remove("label");
-    return seriesAcross(new FormSearch(table.head(), UploadOptions.of(fields), null))
+    UploadOptions withoutLabel = table.options().with(Map.of("label", ""));
+    return seriesAcross(new FormSearch(table.head(), withoutLabel, null))
         .map(found -> DataWarning.of(ImportNote.FORECAST_ONE_OF_SERIES, Map.of("label", ALL)));
   }
 
