@@ -89,7 +89,7 @@ final class PredictionCard extends VBox {
     patience.setOnFinished(event -> showPending());
     similar.managedProperty().bind(Bindings.isNotEmpty(similar.getChildren()));
     prediction.similar().state().addListener((property, before, now) -> showSimilar());
-    prediction.similar().answer().addListener((property, before, now) -> showSimilar());
+
     prediction.row().addListener((row, before, now) -> showModel());
     prediction.state().addListener((property, before, now) -> showState());
     prediction.pending().addListener((property, before, now) -> showState());

@@ -13,6 +13,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
@@ -296,7 +297,8 @@ class NewTrainingPageTest {
             List.of(defaults),
             new Recommendation(
                 defaults.model(),
-                Objects.requireNonNull(defaults.hyperparameters()),
+                Objects.requireNonNullElse(
+                    defaults.hyperparameters(), Hyperparameters.defaultsOf(defaults.model())),
                 SampleOptions.CHOICE,
                 null));
     master.on("/api/v1/datasets", datasets).on("/api/v1/datasets/" + id + "/defaults", view);

@@ -1,6 +1,5 @@
 package io.trainyard.contract.run;
 
-import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import java.util.Map;
 
@@ -33,8 +32,6 @@ public final class SuggestedHyperparameters {
   }
 
   private static boolean isPhotos(DatasetView dataset) {
-    return dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
-        && dataset.itemShape().size() == 3
-        && dataset.itemShape().get(2) == COLOURS;
+    return dataset.itemShape().size() == 3 && dataset.itemShape().get(2) == COLOURS;
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.contract.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.Json;
 import java.io.IOException;
 import java.util.Optional;
@@ -29,6 +30,7 @@ class GoldenTest {
       return;
     }
     Object read = Json.readStrict(example.get(), type.get());
+    assertThat(Complete.lacks(read)).isEmpty();
     assertThat(Json.tree(Json.bytes(read))).isEqualTo(Json.tree(example.get()));
   }
 }

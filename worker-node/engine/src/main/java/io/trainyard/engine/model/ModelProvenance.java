@@ -137,7 +137,7 @@ public record ModelProvenance(
    * Returns the layout of the model's networks.
    *
    * @throws UnsupportedShapeException if no network can have this shape
-   * @throws TrainyardException if this version does not know one of the hyperparameters
+   * @throws TrainyardException for an unknown hyperparameter, which a damaged file can contain
    */
   public NetworkLayout layout() {
     hyperparameters.requireKnown();

@@ -67,14 +67,11 @@ class RunFactsTest {
   }
 
   @Test
-  void showsChangedSettingsAndThoseOfANewerCluster() throws IOException {
-    run.withObject("/hyperparameters")
-        .put("weightDecay", 0.001)
-        .put("mirror", true)
-        .put("colour", "red");
+  void showsChangedSettings() throws IOException {
+    run.withObject("/hyperparameters").put("weightDecay", 0.001).put("mirror", true);
 
     assertThat(lines(Group.SETTINGS, GERMAN))
-        .contains("Gewichtszerfall: 0,001", "colour: red")
+        .contains("Gewichtszerfall: 0,001")
         .anyMatch(line -> line.endsWith(": an"));
   }
 

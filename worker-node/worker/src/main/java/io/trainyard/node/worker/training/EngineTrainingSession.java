@@ -228,6 +228,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       ModelProvenance provenance, DatasetManifest manifest, StartingState startingState) {}
 
   private Prepared prepare() {
+    attemptSpec.training().hyperparameters().requireKnown();
     DatasetManifest manifest =
         control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId()));
     ModelProvenance submitted =
