@@ -35,7 +35,7 @@ public final class SampleOptions {
               CodedReason.of(ReasonCode.CHOSE_PHOTO_ENCODER, "dinov2-small"),
               CodedReason.of(ReasonCode.ENCODING_SECONDS, 150, 20)));
 
-  public static final ExpectedTimes NO_TIMES = new ExpectedTimes(1, Map.of(), Map.of(), null);
+  private static final ExpectedTimes NO_TIMES = new ExpectedTimes(1, Map.of(), Map.of(), null);
 
   private static final List<String> DEPENDENT = List.of("weightDecay", "warmupEpochs", "mirror");
 
@@ -187,5 +187,20 @@ public final class SampleOptions {
       List<ApplicableSettings> applicable) {
     return new DatasetDefaultsView(
         dataset, models, best, times, applicable, new DatasetDefaultsView.Rules(List.of()));
+  }
+
+  /** The answer of a master that lists and recommends only this model type. */
+  public static DatasetDefaultsView recommending(String dataset, ModelDefaultsView only) {
+    Hyperparameters settings =
+        Objects.requireNonNullElse(
+            only.hyperparameters(), Hyperparameters.defaultsOf(only.model()));
+    return defaults(
+        dataset, List.of(only), new Recommendation(only.model(), settings, CHOICE, null));
+  }
+
+  /** The answer from which these options follow. */
+  public static DatasetDefaultsView answering(ModelOptions options) {
+    Recommendation best = Objects.requireNonNull(options.recommendation());
+    return defaults("id", options.models(), best, NO_TIMES, options.applicable());
   }
 }

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.ObjectInputStream;
@@ -78,6 +79,8 @@ class ArchitectureTest {
           List.of("control", "chart", "log"),
           List.of("cluster", "live", "preferences"),
           List.of("task", "text", "theme"));
+
+  @ArchTest static final ArchTests records = ArchTests.in(RecordRule.class);
 
   @ArchTest
   static void eachModuleUsesOnlyThoseThatItMay(JavaClasses all) {

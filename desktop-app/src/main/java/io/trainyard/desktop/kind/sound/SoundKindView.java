@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
 /** Clips of sound, which are shown as waveforms. */
@@ -43,27 +42,5 @@ public final class SoundKindView implements KindView {
     }
     String wav = models.clip(model.get(), Files.readAllBytes(file)).wav();
     return Optional.of(new SoundDrawing(wav, String.valueOf(file.getFileName())));
-  }
-
-  /** Draws a clip that can be played. */
-  record SoundDrawing(String wav, String name) implements ItemDrawing {
-    private static final double TILE_WIDTH = 124;
-
-    @Override
-    public Node tile(Translations texts) {
-      return sized(texts, TILE_WIDTH, TILE_HEIGHT);
-    }
-
-    @Override
-    public Node square(Translations texts, double side) {
-      return sized(texts, side, side);
-    }
-
-    private Node sized(Translations texts, double width, double height) {
-      ClipView view = new ClipView(ClipPlayer.SYSTEM, texts, wav, name);
-      view.setMinSize(width, height);
-      view.setPrefSize(width, height);
-      return view;
-    }
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.chart.PointSeries;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
@@ -61,6 +62,14 @@ final class RunCurves {
     this.series = series;
     this.tasks = tasks;
     this.clock = clock;
+  }
+
+  static Function<String, MetricHistory> fromMaster(PageContext context) {
+    return runId -> context.client().runs().metrics(runId, POINTS);
+  }
+
+  static Function<String, RunSeries> ofScripts(PageContext context) {
+    return runId -> context.client().runs().series(runId, POINTS);
   }
 
   /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */

@@ -4,7 +4,6 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
-import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -81,7 +80,7 @@ public final class RunsPage extends Page {
   public record SavedView(String groupedBy, boolean charts) {}
 
   public RunsPage(PageContext context) {
-    this(context, runId -> context.client().runs().metrics(runId, RunCurves.POINTS));
+    this(context, RunCurves.fromMaster(context));
   }
 
   /** Takes another source of curves, which background threads call. */
@@ -91,8 +90,9 @@ public final class RunsPage extends Page {
 
     this.rows = new RunRows(() -> context.snapshot().datasets());
     ChartedRuns charted = new ChartedRuns();
-    Function<String, RunSeries> series = id -> context.client().runs().series(id, RunCurves.POINTS);
-    RunCurves curves = new RunCurves(metrics, series, context.tasks(), context.clock());
+
+    RunCurves curves =
+        new RunCurves(metrics, RunCurves.ofScripts(context), context.tasks(), context.clock());
     this.table =
         new RunsTable(
             texts.get("models.title"),

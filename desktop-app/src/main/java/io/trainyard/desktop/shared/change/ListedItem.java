@@ -1,25 +1,17 @@
 package io.trainyard.desktop.shared.change;
 
-import io.trainyard.client.PictureFile;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.model.Explanation;
-import io.trainyard.contract.model.ItemRequest;
-import io.trainyard.contract.model.PictureUse.Fit;
-import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.score.AssessedItem;
-import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.kind.boxes.BoxedPicture;
 import io.trainyard.desktop.text.Translations;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
-import java.util.function.IntFunction;
 import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -77,32 +69,5 @@ record ListedItem(
     }
     String split = texts.find("datasets.part." + stored.split()).orElse(stored.split());
     return file != null ? file : texts.get("result.item.position", split, stored.index() + 1);
-  }
-
-  /** A picture or a row with texts in a dataset, and the model that has answered it. */
-  record ExplainableItem(String model, ItemSample item) {
-    static Optional<ExplainableItem> of(String model, ItemSample item) {
-      return Optional.of(new ExplainableItem(model, item))
-          .filter(any -> item.png() != null || item.texts() != null);
-    }
-
-    /**
-     * Asks about the listed class, although the final model may give another one than a fold did.
-     */
-    IntFunction<Explanation> question(Review review) {
-      LabelSet labels = review.changes().labels();
-      String label = labels.numbers() || labels.tags() ? null : review.answer();
-      PageContext context = review.changes().context();
-      if (item.texts() == null) {
-        // The dataset has prepared the picture already.
-        PictureFile picture = new PictureFile(item.picture(), Invert.NO, Fit.WHOLE);
-        return step -> context.client().explanations().explain(model, picture, label, step);
-      }
-      Map<String, String> row =
-          new LinkedHashMap<>(Objects.requireNonNullElse(item.cells(), Map.of()));
-      row.putAll(item.texts());
-      return step ->
-          context.client().explanations().explain(model, ItemRequest.ofRow(row), label, step);
-    }
   }
 }

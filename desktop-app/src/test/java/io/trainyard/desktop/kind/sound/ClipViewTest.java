@@ -74,7 +74,7 @@ class ClipViewTest {
   @Test
   void datasetsOfSoundsHaveClips() {
     assertThat(KindViews.drawing(ItemSample.clip("dog", PlainWav.of(new float[1]))))
-        .containsInstanceOf(SoundKindView.SoundDrawing.class);
+        .containsInstanceOf(SoundDrawing.class);
     assertThat(new SoundKindView().describeItem(texts, List.of(80_000), null, 0))
         .isEqualTo("clips up to 5 s");
   }

@@ -13,10 +13,8 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
@@ -33,7 +31,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -291,16 +288,7 @@ class NewTrainingPageTest {
     ObjectNode table = (ObjectNode) datasets.get("datasets").get(0);
     table.put("kind", DatasetManifest.TABULAR_CLASSIFICATION).putArray("itemShape").add(4);
     String id = table.get("id").asText();
-    var view =
-        SampleOptions.defaults(
-            id,
-            List.of(defaults),
-            new Recommendation(
-                defaults.model(),
-                Objects.requireNonNullElse(
-                    defaults.hyperparameters(), Hyperparameters.defaultsOf(defaults.model())),
-                SampleOptions.CHOICE,
-                null));
+    var view = SampleOptions.recommending(id, defaults);
     master.on("/api/v1/datasets", datasets).on("/api/v1/datasets/" + id + "/defaults", view);
   }
 
@@ -346,14 +334,7 @@ class NewTrainingPageTest {
     ModelOptions photos = SampleOptions.photos();
     master
         .on("/api/v1/datasets", Map.of("datasets", Stream.ofNullable(photos.dataset()).toList()))
-        .on(
-            "/api/v1/datasets/id/defaults",
-            SampleOptions.defaults(
-                "id",
-                photos.models(),
-                Objects.requireNonNull(photos.recommendation()),
-                SampleOptions.NO_TIMES,
-                photos.applicable()))
+        .on("/api/v1/datasets/id/defaults", SampleOptions.answering(photos))
         .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
     WaitForAsyncUtils.asyncFx(
             () -> {

@@ -29,14 +29,13 @@ public record ItemGroups(
    * @param groups for the training, validation and test items in turn, a number from 0
    * @param byTime whether the dataset is split by time; later groups then have higher numbers
    */
-  public ItemGroups(int[] groups, int training, int validation, boolean byTime) {
-    this(groups.clone(), training, validation, byTime, false, null, new BitSet());
+  public static ItemGroups of(int[] groups, int training, int validation, boolean byTime) {
+    return new ItemGroups(groups.clone(), training, validation, byTime, false, null, new BitSet());
   }
 
   /** Returns the groups of a dataset in which each item is a group by itself. */
   public static ItemGroups none(long training, long validation) {
-    return new ItemGroups(
-        new int[0], Math.toIntExact(training), Math.toIntExact(validation), false);
+    return of(new int[0], Math.toIntExact(training), Math.toIntExact(validation), false);
   }
 
   /** Returns a copy for test items that were drawn at random without the user asking for it. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class FoldAssignmentTest {
   private static ItemGroups groups(int[] groups, boolean byTime) {
-    return new ItemGroups(groups, groups.length, 0, byTime);
+    return ItemGroups.of(groups, groups.length, 0, byTime);
   }
 
   private static int[] folds(FoldAssignment assignment, int items) {
@@ -96,7 +96,7 @@ class FoldAssignmentTest {
     for (int seed = 0; seed < 50; seed++) {
       Random random = new Random(seed);
       int[] labels = random.ints(70, 0, 3).toArray();
-      ItemGroups first = new ItemGroups(random.ints(70, 0, 60).toArray(), 50, 10, false);
+      ItemGroups first = ItemGroups.of(random.ints(70, 0, 60).toArray(), 50, 10, false);
       boolean numbers = random.nextBoolean();
       int test = random.nextBoolean() ? 10 : 0;
       // The last training item fills the place of item 3, and ten items follow the others.

@@ -58,7 +58,7 @@ class FoldAssessmentTest {
 
   @Test
   void aSplitByTimeIsScoredByItsLatestItems() throws IOException {
-    ItemGroups byTime = new ItemGroups(IntStream.range(0, 300).toArray(), 200, 50, true);
+    ItemGroups byTime = ItemGroups.of(IntStream.range(0, 300).toArray(), 200, 50, true);
     SampleTraining sample =
         SampleTraining.table(4, 3, SampleTraining.clusters(3, 2))
             .with(FOLDS)

@@ -39,7 +39,7 @@ class HonestVerdictTest {
             .learning(1, 0.01)
             .with(Map.of("folds", (long) folds))
             .job()
-            .withGroups(new ItemGroups(groups, 400, heldOut, false));
+            .withGroups(ItemGroups.of(groups, 400, heldOut, false));
     Finished finished =
         (Finished)
             new Trainer(System::nanoTime)
@@ -74,7 +74,7 @@ class HonestVerdictTest {
 
   private static AssessedTraining byTime(IntToDoubleFunction noiseOfRow) throws IOException {
     AtomicInteger row = new AtomicInteger();
-    ItemGroups moments = new ItemGroups(IntStream.range(0, 1200).toArray(), 400, 400, true);
+    ItemGroups moments = ItemGroups.of(IntStream.range(0, 1200).toArray(), 400, 400, true);
     return SampleTraining.table(
             2,
             1,

@@ -94,7 +94,7 @@ public final class ItemMetadata {
     require(
         countDifferent(Arrays.stream(groups).limit(training + validation)) == stored.pooled(),
         "the number of groups is wrong");
-    return new ItemGroups(groups, (int) training, (int) validation, stored.byTime());
+    return ItemGroups.of(groups, (int) training, (int) validation, stored.byTime());
   }
 
   /** Reads each blob once; throws CorruptChunkException if one does not fit the manifest. */

@@ -67,7 +67,7 @@ public record VersionChain(
         .withConfirmed(IntStream.range(0, count).filter(items::confirmedAt))
         .withHistory(
             new FoldHistory(
-                new ItemGroups(
+                ItemGroups.of(
                     items.basisGroups(), basis.training(), basis.validation(), groups.byTime()),
                 items.basisStrata(),
                 Arrays.stream(leaders).map(items::idAt).toArray(),

@@ -4,23 +4,38 @@ import com.datastax.oss.driver.api.core.metadata.schema.SchemaChangeListenerBase
 import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /** Wakes threads that wait for tables when a table is created. Safe for use by any thread. */
 public final class TableCreationWaiter extends SchemaChangeListenerBase {
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
+
   @Override
-  public synchronized void onTableCreated(TableMetadata table) {
-    notifyAll();
+  public void onTableCreated(TableMetadata table) {
+    wakeThreads();
   }
 
   @Override
-  public synchronized void close() {
-    notifyAll();
+  public void close() {
+    wakeThreads();
+  }
+
+  private void wakeThreads() {
+    lock.lock();
+    try {
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Waits until the condition holds; returns false after the timeout or an interrupt. */
-  public synchronized boolean await(BooleanSupplier condition, Duration timeout) {
+  public boolean await(BooleanSupplier condition, Duration timeout) {
     long left = timeout.toNanos();
+    lock.lock();
     try {
       while (!condition.getAsBoolean()) {
         if (left <= 0) {
@@ -28,14 +43,14 @@ public final class TableCreationWaiter extends SchemaChangeListenerBase {
         }
         // Checks again each second, as the event may get lost.
         long step = Math.min(left, TimeUnit.SECONDS.toNanos(1));
-        long began = System.nanoTime();
-        TimeUnit.NANOSECONDS.timedWait(this, step);
-        left -= Math.min(step, System.nanoTime() - began);
+        left -= step - Math.max(0, changed.awaitNanos(step));
       }
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
+    } finally {
+      lock.unlock();
     }
   }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import java.util.List;
 
@@ -13,9 +11,8 @@ import java.util.List;
  * Checks that each record has only its canonical constructor. Overloads that fill in defaults hide
  * from their callers that a record has grown. A common case gets a named static factory instead.
  */
-@AnalyzeClasses(packages = "io.trainyard", importOptions = ImportOption.DoNotIncludeTests.class)
-class RecordConstructorsTest {
-  private RecordConstructorsTest() {}
+final class RecordRule {
+  private RecordRule() {}
 
   @ArchTest
   static void aRecordHasOneConstructor(JavaClasses all) {
