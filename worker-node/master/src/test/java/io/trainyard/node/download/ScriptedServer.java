@@ -1,5 +1,7 @@
 package io.trainyard.node.download;
 
+import static org.awaitility.Awaitility.await;
+
 import io.trainyard.system.thread.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,6 +28,7 @@ public final class ScriptedServer implements AutoCloseable {
   public final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+  private final Thread accepting = DaemonThreads.unstarted("scripted-server", this::acceptAll);
   private volatile Script script = exchange -> exchange.status(404);
 
   /** Answers a request. The connection ends afterwards. */
@@ -83,7 +86,7 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   public ScriptedServer() throws IOException {
-    DaemonThreads.start("scripted-server", this::acceptAll);
+    accepting.start();
   }
 
   public void answers(Script next) {
@@ -119,8 +122,10 @@ public final class ScriptedServer implements AutoCloseable {
     }
   }
 
+  /** The port takes connections until the thread that waits for one has noticed the close. */
   @Override
   public void close() throws IOException {
     socket.close();
+    await().until(() -> !accepting.isAlive());
   }
 }
