@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -78,7 +79,9 @@ public record SettingChange(String key, String before, String after) {
     // Only an MLP has this hyperparameter, but any run can get an encoder in its place.
     values.put(HyperparameterCatalog.ENCODER.key(), Encoder.NONE);
     for (String name : run.work().settingNames()) {
-      values.put(name, text(Objects.requireNonNull(run.work().setting(name))));
+      // A script outside a git repository has no commit.
+      Optional.ofNullable(run.work().setting(name))
+          .ifPresent(value -> values.put(name, text(value)));
     }
     if (isTimed(run) && run.state().isTerminal() && run.training().begunEpochs() > 0) {
       // With a time budget, the hyperparameter is only the expectation at the submission.

@@ -2,6 +2,7 @@ package io.trainyard.contract.score;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
@@ -79,6 +80,15 @@ class SettingChangeTest {
     assertThat(between(first, run(json -> json.put("dataset", "new")))).isEmpty();
     assertThat(between(first, run(json -> json.put("dataset", "new").put("datasetId", "2"))))
         .containsExactly(new SettingChange("dataset", first.training().dataset(), "new"));
+  }
+
+  @Test
+  void aFindingOfAScriptWithoutACommitChangesNothing() throws IOException {
+    JsonNode json = Json.tree(Golden.answer(Route.SCRIPT_END).orElseThrow());
+    json.withObject("/script/spec").remove("commit");
+
+    assertThat(SettingChange.of(Remedy.none(), Json.read(Json.bytes(json), RunView.class)))
+        .isEmpty();
   }
 
   private static List<SettingChange> between(RunView earlier, RunView later) {
