@@ -21,6 +21,7 @@
   <!--
     Two modules build at a time (.mvn/maven.config). A module that uses the files of another must depend on it.
     If both need the same library, one waits for the other's downloads; that file lifts Maven's limit of a minute for this.
+    It also keeps Maven from contacting the repositories that the poms of libraries name, only to ask what they contain.
   -->
   <modules>
     <module>infra/dependencies</module>
@@ -49,26 +50,24 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
     <!--
       What Trainyard is made of; docs/contribute/development.md lists the coordinates. Newer versions exist of:
-      - JavaFX, AtlantaFX, Error Prone, google-java-format: they need a newer JDK than 17;
       - JavaCPP, OpenBLAS: these are the ones that DL4J was built against;
-      - DJL's tokenizers: they lack the library for Macs with Intel processors;
-      - Kafka 4.4, zstd-jni 1.6, SmallRye Config 4, PCollections 5: they bring nothing that we need.
+      - ONNX Runtime, DJL's tokenizers: they lack the library for Macs with Intel processors.
     -->
-    <openjfx.version>21.0.12</openjfx.version>
-    <controlsfx.version>11.2.4</controlsfx.version>
+    <openjfx.version>27.0.1</openjfx.version>
+    <controlsfx.version>11.2.7</controlsfx.version>
     <jfreechart-fx.version>2.0.2</jfreechart-fx.version>
-    <atlantafx.version>2.0.1</atlantafx.version>
+    <atlantafx.version>3.0.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
-    <kafka.version>4.3.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <java-driver.version>4.19.4</java-driver.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <dl4j.version>1.0.0-M2.1</dl4j.version>
     <!-- What DL4J's natives were built against; these three move together. -->
     <javacpp.version>1.5.7</javacpp.version>
@@ -77,44 +76,42 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
-    <log4j.version>2.25.5</log4j.version>
-    <!-- The one that DJL's tokenizers bring. -->
-    <jna.version>5.14.0</jna.version>
+    <logback.version>1.6.10</logback.version>
+    <log4j.version>2.26.1</log4j.version>
+    <jna.version>5.19.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
     <okhttp.version>5.5.1</okhttp.version>
     <failsafe.version>3.3.2</failsafe.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <juniversalchardet.version>2.5.2</juniversalchardet.version>
-    <imageio-webp.version>3.15.0</imageio-webp.version>
+    <imageio-webp.version>3.15.3</imageio-webp.version>
     <jflac.version>1.5.2</jflac.version>
     <jlayer.version>1.0.1</jlayer.version>
     <jollyday.version>1.9.3</jollyday.version>
     <jorbis.version>0.0.17</jorbis.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <parquet.version>1.18.2</parquet.version>
-    <smallrye-config.version>3.18.1</smallrye-config.version>
-    <zstd.version>1.5.7-28</zstd.version>
-    <swagger-ui.version>5.35.1</swagger-ui.version>
-    <pcollections.version>4.0.2</pcollections.version>
+    <smallrye-config.version>4.3.1</smallrye-config.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jboss-logging.version>3.6.3.Final</jboss-logging.version>
     <asm.version>9.11.1</asm.version>
     <reactive-streams.version>1.0.4</reactive-streams.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- The services of a local cluster, with the versions that docker-compose.yml has, too. -->
-    <kafka-broker.version>4.3.1</kafka-broker.version>
+    <kafka-broker.version>4.4.0</kafka-broker.version>
     <cassandra.version>5.0.9</cassandra.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <testfx.version>4.0.18</testfx.version>
-    <monocle.version>jfx-21</monocle.version>
     <!-- The examples in exported models name this version, too. -->
     <onnxruntime.version>1.23.2</onnxruntime.version>
     <!-- Later versions have no native library for Macs with Intel processors. -->
@@ -122,9 +119,9 @@
     <!-- Newer than the tokenizers, which it only helps to load: it fixes CVE-2025-0851. -->
     <djl-api.version>0.31.1</djl-api.version>
 
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.12</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- The packages need the bills of materials only of the modules that have a class path in them. -->
     <installer.skipBom>true</installer.skipBom>
@@ -140,6 +137,8 @@
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jit>
     <!-- Instead of that, for tests that train: what NodeJvmTuning sets for a node's training, but vectors keep their bounds checks. -->
     <test.simd>--add-modules=jdk.incubator.vector -XX:Tier4InvocationThreshold=1000000 -XX:Tier4CompileThreshold=2000000 -XX:Tier4BackEdgeThreshold=10000000 -XX:Tier3InvokeNotifyFreqLog=13 -XX:Tier3BackedgeNotifyFreqLog=19 -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.001 -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false -XX:CompileCommand=dontinline,io.trainyard.simd.*::* -XX:CompileCommand=dontinline,io.trainyard.data.threads.ComputeThreads::*</test.simd>
+    <!-- As CurrentJava.FLAGS. -->
+    <test.native>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.native>
     <!-- JVM options that only one operating system has. -->
     <test.os/>
     <!-- Extra JVM options of a module's tests. -->
@@ -169,11 +168,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -183,7 +182,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -194,19 +193,19 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
           <executions>
             <!-- For modules that run in a JVM of their own: what their class path is made of. -->
             <execution>
@@ -226,10 +225,10 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>${test.jit} ${test.os} ${test.jvm}</argLine>
+            <argLine>${test.jit} ${test.native} ${test.os} ${test.jvm}</argLine>
             <tempDir>surefire-${test.suite}</tempDir>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
@@ -253,9 +252,9 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
-            <argLine>${test.jit} ${test.os} ${test.jvm}</argLine>
+            <argLine>${test.jit} ${test.native} ${test.os} ${test.jvm}</argLine>
             <tempDir>surefire-${test.suite}</tempDir>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
@@ -279,21 +278,21 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
-          <version>9.0.2</version>
+          <version>10.1.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat>
@@ -375,10 +374,10 @@
       </build>
     </profile>
     <profile>
-      <!-- Each JDK adds warnings. Only those of JDK 17, for which the code is written, fail the build. -->
+      <!-- Each JDK adds warnings. Only those of JDK 25, for which the code is written, fail the build. -->
       <id>newer-jdk</id>
       <activation>
-        <jdk>[18,)</jdk>
+        <jdk>[26,)</jdk>
       </activation>
       <properties>
         <compiler.warnings>-Xlint:none</compiler.warnings>
@@ -471,7 +470,7 @@
           <plugin>
             <groupId>org.owasp</groupId>
             <artifactId>dependency-check-maven</artifactId>
-            <version>13.0.0</version>
+            <version>13.1.0</version>
             <configuration>
               <failBuildOnCVSS>7</failBuildOnCVSS>
               <nvdApiKeyEnvironmentVariable>NVD_API_KEY</nvdApiKeyEnvironmentVariable>
@@ -607,11 +606,11 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[17,26)</version>
-                      <message>The linters need a JDK 17 to 25; set JAVA_HOME to one.</message>
+                      <version>[25,)</version>
+                      <message>Trainyard needs a JDK 25; set JAVA_HOME to one.</message>
                     </requireJavaVersion>
                     <requireMavenVersion>
-                      <version>[3.8,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <dependencyConvergence/>
                     <bannedDependencies>

@@ -50,7 +50,7 @@ call "%TY_BUILT%\bin\trainyard.cmd" %%TY_ARGUMENTS%%
 exit /b %errorlevel%
 
 :no_jdk
-echo Trainyard needs a JDK 17 to 25 for its build. Install one with: winget install EclipseAdoptium.Temurin.21.JDK 1>&2
+echo Trainyard needs a JDK 25 for its build. Install one with: winget install EclipseAdoptium.Temurin.25.JDK 1>&2
 exit /b 1
 
 :running
@@ -67,7 +67,7 @@ if defined TY_JDK exit /b
 for /d %%d in ("%~1\*") do call :accept "%%~d"
 exit /b
 
-rem Takes the first folder that has a JDK 17 or later.
+rem Takes the first folder that has a JDK 25 or later.
 :accept
 if defined TY_JDK exit /b
 if not exist "%~f1\bin\javac.exe" exit /b
@@ -75,5 +75,5 @@ if not exist "%~f1\release" exit /b
 set "TY_VERSION=0"
 for /f "usebackq tokens=1,2 delims==.-" %%a in ("%~f1\release") do if "%%a"=="JAVA_VERSION" set "TY_VERSION=%%b"
 set "TY_VERSION=%TY_VERSION:"=%"
-if %TY_VERSION% geq 17 set "TY_JDK=%~f1"
+if %TY_VERSION% geq 25 set "TY_JDK=%~f1"
 exit /b

@@ -9,6 +9,8 @@ install_test_tools() {
     faketime:faketime fakeroot:fakeroot objcopy:binutils zstd:zstd debootstrap:debootstrap bwrap:bubblewrap "$@"; do
     command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
   done
+  # Cassandra runs on it, and the package contains it.
+  compgen -G '/usr/lib/jvm/java-17-openjdk-*/bin/jlink' >/dev/null || missing+=(openjdk-17-jdk-headless)
   if [ ${#missing[@]} = 0 ]; then return; fi
   if ! command -v apt-get >/dev/null || [ "$(id -u)" != 0 ]; then
     echo "Only root on Debian can install what the tests need: ${missing[*]}" >&2

@@ -17,7 +17,7 @@
   <properties>
     <installer.skipBom>false</installer.skipBom>
     <!-- A window system in memory: no screen, no X server, no GTK. -->
-    <test.jvm>-XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Djava.awt.headless=true</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -Dglass.platform=Headless -Dprism.order=sw -Djava.awt.headless=true</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -92,12 +92,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- With which charts are measured where there is no screen, too. -->
-    <dependency>
-      <groupId>one.jpro</groupId>
-      <artifactId>openjfx-monocle</artifactId>
       <scope>runtime</scope>
     </dependency>
   </dependencies>

@@ -30,11 +30,14 @@
     <image.app>${image.root}/lib/app</image.app>
     <image.icon>${project.basedir}/../desktop-app/src/main/resources/io/trainyard/desktop/shell/icon-256.png</image.icon>
     <!--
-      The modules that the class files of all jars refer to, and those that they need at run time: elliptic curves for
-      https, character sets for uploaded tables, and German formats for numbers and dates.
+      The modules that the class files of all jars refer to, and those that they need at run time:
+      character sets for uploaded tables, and German formats for numbers and dates.
     -->
     <runtime.ofSystem/>
-    <runtime.modules>java.base,java.compiler,java.datatransfer,java.desktop,java.instrument,java.logging,java.management,java.management.rmi,java.naming,java.net.http,java.prefs,java.rmi,java.scripting,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.attach,jdk.charsets,jdk.crypto.ec,jdk.httpserver,jdk.incubator.vector,jdk.jfr,jdk.localedata,jdk.management,jdk.unsupported,jdk.unsupported.desktop,jdk.zipfs</runtime.modules>
+    <runtime.modules>java.base,java.compiler,java.datatransfer,java.desktop,java.instrument,java.logging,java.management,java.management.rmi,java.naming,java.net.http,java.prefs,java.rmi,java.scripting,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.attach,jdk.charsets,jdk.httpserver,jdk.jfr,jdk.localedata,jdk.management,jdk.unsupported,jdk.unsupported.desktop,jdk.zipfs</runtime.modules>
+    <!-- Cassandra 5 needs Java 17, so the packages for Linux and macOS contain a second runtime. -->
+    <cassandra.jdk>/usr/lib/jvm/java-17-openjdk-${os.arch}</cassandra.jdk>
+    <cassandra.skip>false</cassandra.skip>
     <!-- Of the packages for Linux. -->
     <zstd.level>9</zstd.level>
   </properties>
@@ -99,8 +102,8 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,18)</version>
-                  <message>A package contains the Java that builds it, and Cassandra needs Java 17; set JAVA_HOME to a JDK 17.</message>
+                  <version>[25,26)</version>
+                  <message>A package contains the Java that builds it; set JAVA_HOME to a JDK 25.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>
@@ -111,7 +114,7 @@
         <!-- Windows and macOS accept only numbers, and on macOS the first one must not be 0. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>package-version</id>
@@ -204,12 +207,33 @@
               <executable>${jdk}/bin/jlink</executable>
               <arguments>
                 <argument>--output</argument><argument>${runtime}</argument>
-                <argument>--add-modules</argument><argument>${runtime.modules}${runtime.ofSystem}</argument>
+                <argument>--add-modules</argument><argument>${runtime.modules},jdk.incubator.vector${runtime.ofSystem}</argument>
                 <argument>--strip-debug</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--no-header-files</argument>
                 <argument>--generate-cds-archive</argument>
                 <argument>--include-locales=en,de</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- CassandraJava looks for it there. -->
+            <id>cassandra-runtime</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${cassandra.skip}</skip>
+              <executable>${cassandra.jdk}/bin/jlink</executable>
+              <arguments>
+                <argument>--output</argument><argument>${runtime}/cassandra</argument>
+                <argument>--add-modules</argument><argument>${runtime.modules},jdk.crypto.ec</argument>
+                <argument>--strip-debug</argument>
+                <argument>--no-man-pages</argument>
+                <argument>--no-header-files</argument>
+                <argument>--generate-cds-archive</argument>
+                <argument>--include-locales=en</argument>
               </arguments>
             </configuration>
           </execution>
@@ -234,7 +258,7 @@
                 <argument>--main-jar</argument><argument>lib/desktop/desktop-${project.version}.jar</argument>
                 <argument>--main-class</argument><argument>io.trainyard.desktop.DesktopMain</argument>
                 <!-- As in DesktopCommand. -->
-                <argument>--java-options</argument><argument>-Xms192m -Xmx768m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData --enable-native-access=ALL-UNNAMED -Dlogback.configurationFile=desktop-logback.xml</argument>
+                <argument>--java-options</argument><argument>-Xms192m -Xmx768m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dlogback.configurationFile=desktop-logback.xml</argument>
               </arguments>
             </configuration>
           </execution>
@@ -256,6 +280,7 @@
                 <argument>${project.build.outputTimestamp}</argument>
                 <argument>${unrehearsed}</argument>
                 <argument>${jdk}</argument>
+                <argument>${cassandra.jdk}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -338,6 +363,7 @@
         <image.icon>${icon}.ico</image.icon>
         <!-- Reads the certificate authorities of Windows. -->
         <runtime.ofSystem>,jdk.crypto.mscapi</runtime.ofSystem>
+        <cassandra.skip>true</cassandra.skip>
         <window.without>*-linux*.jar</window.without>
         <conda.channel>https://conda.anaconda.org/conda-forge</conda.channel>
         <!-- ONNX Runtime needs 14.40 or later. inside.json names the version, too. -->
@@ -415,7 +441,7 @@
           <plugin>
             <groupId>io.github.download-maven-plugin</groupId>
             <artifactId>download-maven-plugin</artifactId>
-            <version>2.1.0</version>
+            <version>2.2.0</version>
             <executions>
               <execution>
                 <!-- Microsoft's Visual C++ runtime. A conda package is a zip with tars inside; the next steps find these in place, and only unpack them. -->
@@ -519,6 +545,7 @@
         <image.root>${image}/Trainyard.app</image.root>
         <image.app>${image.root}/Contents/app</image.app>
         <image.icon>${icon}.icns</image.icon>
+        <cassandra.jdk>/Library/Java/JavaVirtualMachines/temurin-17.jdk/Contents/Home</cassandra.jdk>
         <version.pattern>^(\d+\.\d+\.\d+).*</version.pattern>
         <version.replacement>1$1</version.replacement>
       </properties>

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Builds the package for Windows on Debian, installs it under Wine and uses it like a new user. Exits with 0 only if
-# everything worked. Needs a JDK 17 and micromamba, and root if Wine or another program is missing.
+# everything worked. Needs a JDK 25 and micromamba, and root if Wine or another program is missing.
 set -euo pipefail
 
 usage() {
@@ -104,7 +104,7 @@ build() {
   if [ ! -x "$jdk/bin/jpackage" ]; then
     command -v micromamba >/dev/null || fail "install micromamba first; it brings the JDK for Windows"
     rm -rf "$cache/windows-jdk"
-    micromamba create -qy -p "$cache/windows-jdk" --platform win-64 -c conda-forge --no-deps openjdk=17
+    micromamba create -qy -p "$cache/windows-jdk" --platform win-64 -c conda-forge --no-deps openjdk=25
     # The build calls these tools without ".exe". The JDK of conda-forge has no Visual C++ libraries, so they take Wine's.
     for tool in jlink jpackage; do
       # shellcheck disable=SC2016

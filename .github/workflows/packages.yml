@@ -21,7 +21,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Build
         shell: cmd
@@ -57,10 +57,6 @@ jobs:
   windows-from-a-clone:
     runs-on: windows-2025
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 21, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -68,7 +64,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
       - run: .\trainyard.cmd --version
       - working-directory: ${{ runner.temp }}
         run: python "$env:GITHUB_WORKSPACE/installer/try-program.py" --steps "doctor,table,photos" "$env:GITHUB_WORKSPACE\trainyard.cmd"
@@ -84,11 +80,13 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: |
+            17
+            25
           cache: maven
       # The build starts a cluster once, for the class archives.
       - run: brew install valkey
-      - run: ./mvnw --batch-mode --no-transfer-progress -Pinstaller -Dmaven.test.skip=true package
+      - run: ./mvnw --batch-mode --no-transfer-progress -Dcassandra.jdk="${JAVA_HOME_17_ARM64:-$JAVA_HOME_17_X64}" -Pinstaller -Dmaven.test.skip=true package
       - name: Install
         run: |
           hdiutil attach -nobrowse -mountpoint "$RUNNER_TEMP/disk" installer/target/packages/*.dmg

@@ -15,12 +15,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04]
-        java: [17, 21, 25]
-        include:
-          # Apple silicon
-          - os: macos-15
-            java: 17
+        # macos-15 has Apple silicon.
+        os: [ubuntu-24.04, macos-15]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -28,7 +24,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          # Cassandra needs 17. The last one is the default.
+          java-version: |
+            17
+            25
           cache: maven
       # What the README tells users of a Mac to install, besides the JDK.
       - if: runner.os == 'macOS'
@@ -37,7 +36,6 @@ jobs:
       - name: Test the fast path with narrower vectors
         run: ./mvnw --batch-mode --no-transfer-progress -Dbuilt -Plong test -pl worker-node/simd -am
       - name: Test the models of released versions
-        if: matrix.java == 17
         run: >-
           ./mvnw --batch-mode --no-transfer-progress -Dbuilt -Plong verify -Dit.test=RecordedModelsIT
           -Dtest=none

@@ -58,7 +58,7 @@ x-worker: &worker
 
 x-kafka: &kafka
   <<: *service
-  image: apache/kafka:4.3.1
+  image: apache/kafka:4.4.0
   # 1000 is the image's user and owns the data. With another group, the user 1000 of the host cannot read the memory
   # and the files of the process.
   user: "1000:10001"

@@ -444,12 +444,12 @@
       <dependency>
         <groupId>commons-net</groupId>
         <artifactId>commons-net</artifactId>
-        <version>3.12.0</version>
+        <version>3.13.0</version>
       </dependency>
       <dependency>
         <groupId>com.samskivert</groupId>
         <artifactId>jmustache</artifactId>
-        <version>1.16</version>
+        <version>1.17</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -520,11 +520,6 @@
         <groupId>org.testfx</groupId>
         <artifactId>testfx-core</artifactId>
         <version>${testfx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>one.jpro</groupId>
-        <artifactId>openjfx-monocle</artifactId>
-        <version>${monocle.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

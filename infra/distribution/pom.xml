@@ -20,7 +20,7 @@
     <program.forks>${test.forks}</program.forks>
     <trainyard.home>${project.build.directory}/trainyard</trainyard.home>
     <!-- JavaFX draws into memory and needs no display. -->
-    <test.jvm>-XX:+UseSerialGC -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Djava.awt.headless=true -Duser.language=en</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -Dglass.platform=Headless -Dprism.order=sw -Djava.awt.headless=true -Duser.language=en</test.jvm>
   </properties>
 
   <dependencyManagement>

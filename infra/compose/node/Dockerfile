@@ -1,6 +1,6 @@
 # The image of master, workers and gateway, built from the sources. Works with the classic builder and with BuildKit.
-ARG JDK_IMAGE=eclipse-temurin:17-jdk-jammy
-ARG JRE_IMAGE=eclipse-temurin:17-jre-jammy
+ARG JDK_IMAGE=eclipse-temurin:25-jdk-noble
+ARG JRE_IMAGE=eclipse-temurin:25-jre-noble
 ARG CASSANDRA_IMAGE=cassandra:5.0.9
 
 # Only the poms, so that the layer with the downloads below stays valid until a pom changes.
@@ -19,10 +19,10 @@ RUN $MAVEN package && find . -name target -type d -prune -exec rm -rf {} +
 COPY . .
 RUN $MAVEN package && mkdir -p /app/lib && \
     cp worker-node/node/target/lib/*.jar worker-node/*/target/*.jar /app/lib/
-# The Cassandra nodes get this jar, which checks passwords. Their image has the libraries that it needs; Maven would
+# The Cassandra nodes get this jar, which checks passwords. Their image has Java 17 and the libraries that it needs; Maven would
 # download them all again.
 COPY --from=cassandra /opt/cassandra/lib /cassandra
-RUN javac -proc:none -d /login -cp '/cassandra/*:/app/lib/*' infra/services/cassandra/src/main/java/io/trainyard/cassandra/*.java && \
+RUN javac --release 17 -proc:none -d /login -cp '/cassandra/*:/app/lib/*' infra/services/cassandra/src/main/java/io/trainyard/cassandra/*.java && \
     jar --create --file /app/lib/cassandra-login.jar -C /login .
 # The gateway, with the classes that it uses. For its whole module, Maven would download the services of a local cluster.
 RUN gateway=infra/local-cluster/src/main && \

@@ -59,7 +59,8 @@ fi
 
 natives=/opt/trainyard/natives
 flags=(
-  -XX:+UseSerialGC -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError -Dfile.encoding=UTF-8
+  -XX:+UseSerialGC -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError
+  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   -XX:MetaspaceSize=96m -XX:MaxDirectMemorySize=256m
   -Dorg.bytedeco.javacpp.maxphysicalbytes=0
   -Dorg.bytedeco.javacpp.cachedir="$natives"

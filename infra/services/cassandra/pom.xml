@@ -15,6 +15,8 @@
   <description>The class path of a Cassandra node in a child process, and who may connect to it.</description>
 
   <properties>
+    <!-- Cassandra 5 needs Java 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <installer.skipBom>false</installer.skipBom>
   </properties>
 
@@ -52,7 +54,7 @@
             <configuration>
               <rules combine.self="override">
                 <requireJavaVersion>
-                  <version>[17,26)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
               </rules>
             </configuration>

@@ -14,6 +14,11 @@
   <name>Trainyard :: child</name>
   <description>Runs the main class of a service and exits when the supervisor does.</description>
 
+  <properties>
+    <!-- Cassandra's JVM loads these classes, and Cassandra 5 needs Java 17. -->
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -51,7 +51,7 @@
             <configuration>
               <rules combine.self="override">
                 <requireJavaVersion>
-                  <version>[17,26)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
               </rules>
             </configuration>

@@ -52,6 +52,7 @@ Or install Redis or Valkey, which Trainyard then uses. On Debian: sudo apt-get i
         <plugins>
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
+            <!-- With exportAntProperties, 3.2.0 prints a warning for every property of the build. -->
             <version>3.1.0</version>
             <executions>
               <execution>
@@ -120,7 +121,7 @@ Or install Redis or Valkey, which Trainyard then uses. On Debian: sudo apt-get i
           <plugin>
             <groupId>io.github.download-maven-plugin</groupId>
             <artifactId>download-maven-plugin</artifactId>
-            <version>2.1.0</version>
+            <version>2.2.0</version>
             <configuration>
               <skipCache>true</skipCache>
               <outputDirectory>${downloads}</outputDirectory>

@@ -12,10 +12,9 @@ if defined TRAINYARD_JAVA set "TY_JAVA=%TRAINYARD_JAVA%"
 rem This only loads the main class, which an older Java cannot.
 "%TY_JAVA%" --dry-run -cp "%TY_HOME%\lib\cli\*" io.trainyard.cli.Main >nul 2>nul
 if "%errorlevel%"=="0" goto start
-echo Trainyard needs Java 17 or later, and "%TY_JAVA%" is missing or older: install a JDK and set JAVA_HOME to it. 1>&2
+echo Trainyard needs Java 25 or later, and "%TY_JAVA%" is missing or older: install a JDK and set JAVA_HOME to it. 1>&2
 exit /b 1
 
 :start
-rem With jdk.console, Java 22 and later tell a terminal from a file as Java 17 does.
-"%TY_JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx256m -Djdk.console=java.base --enable-native-access=ALL-UNNAMED -cp "%TY_HOME%\lib\cli\*" io.trainyard.cli.Main %*
+"%TY_JAVA%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx256m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -cp "%TY_HOME%\lib\cli\*" io.trainyard.cli.Main %*
 exit /b %errorlevel%

@@ -10,7 +10,7 @@ import threading
 import traceback
 from collections.abc import Callable
 from types import FrameType, TracebackType
-from typing import Any, NoReturn
+from typing import Any
 
 from ..rest import Json
 from . import values
@@ -132,19 +132,3 @@ class _ExitHooks:
     def _forget(self) -> None:
         _open.clear()
         _restore_signal()
-
-
-def _exit(*status: Any, leave: Callable[..., NoReturn] = sys.exit) -> NoReturn:
-    try:
-        leave(*status)
-    except SystemExit:
-        # Catching it has created the exception object.
-        raise
-
-
-# Before Python 3.12, the built-in sys.exit creates no exception object whose code could be read.
-# It is replaced at the import, because `sys.exit(main())` looks it up before `init` is called.
-if sys.version_info < (3, 12):
-    _script = vars(sys.modules["__main__"])
-    _script.update({name: _exit for name, value in _script.items() if value is sys.exit})
-    sys.exit = _exit

@@ -29,9 +29,8 @@ public final class DesktopMain {
     }
     DesktopApp.prepare();
     // JavaFX warns at each start that it is on the class path, which is intended.
-    JAVAFX_LOG.setFilter(
-        entry ->
-            !String.valueOf(entry.getMessage()).startsWith("Unsupported JavaFX configuration"));
+    JAVAFX_LOG.setFilter(entry ->
+        !String.valueOf(entry.getMessage()).startsWith("Unsupported JavaFX configuration"));
     try {
       Application.launch(DesktopApp.class);
       // Tells `trainyard desktop` that the window is closed, before the JVM writes its archive.

@@ -17,11 +17,10 @@ public final class CutOffTexts {
   public static List<String> in(Parent part) {
     double right = part.getLayoutBounds().getWidth();
     return labels(part)
-        .filter(
-            label ->
-                isShortened(label)
-                    || part.sceneToLocal(label.localToScene(label.getLayoutBounds())).getMaxX()
-                        > right + 1)
+        .filter(label ->
+            isShortened(label)
+                || part.sceneToLocal(label.localToScene(label.getLayoutBounds())).getMaxX()
+                    > right + 1)
         .map(Labeled::getText)
         .toList();
   }

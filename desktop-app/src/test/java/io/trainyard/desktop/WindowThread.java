@@ -43,14 +43,13 @@ public final class WindowThread {
 
   public static <T> T get(Callable<T> work) throws Exception {
     CompletableFuture<T> done = new CompletableFuture<>();
-    Platform.runLater(
-        () -> {
-          try {
-            done.complete(work.call());
-          } catch (Throwable e) {
-            done.completeExceptionally(e);
-          }
-        });
+    Platform.runLater(() -> {
+      try {
+        done.complete(work.call());
+      } catch (Throwable e) {
+        done.completeExceptionally(e);
+      }
+    });
     return done.get(1, TimeUnit.MINUTES);
   }
 }

@@ -48,7 +48,7 @@ record ApplicationImage(
       Set.of("secrets", "mnist", ".env", "docker-compose.override.yml");
 
   /** Copies everything that the image lacks. Only the rehearsal is then missing. */
-  void fill() throws IOException {
+  void fill(String runtimes) throws IOException {
     NativePlatform platform = jdk.platform();
     Path distribution = sources.resolve("infra/distribution/target/trainyard");
     Set<String> without = new TreeSet<>(MADE_BY_REHEARSAL);
@@ -64,7 +64,7 @@ record ApplicationImage(
     }
     DirectoryTree.copy(sources.resolve("installer/src/linux/menu"), app.resolve("menu"), Set.of());
     Files.copy(sources.resolve("LICENSE"), app.resolve("LICENSE"));
-    writeNoticesAndBill();
+    writeNoticesAndBill(runtimes);
     for (Path jar : jars()) {
       new SlimJar(jar, platform).rewrite();
     }
@@ -103,7 +103,7 @@ record ApplicationImage(
     Files.copy(sources.resolve("installer/src/dockerignore"), app.resolve(".dockerignore"));
   }
 
-  private void writeNoticesAndBill() throws IOException {
+  private void writeNoticesAndBill(String runtimes) throws IOException {
     Path inside = sources.resolve("installer/src/notices");
     ThirdPartyNotices notices = new ThirdPartyNotices();
     Set<String> others = new TreeSet<>();
@@ -133,7 +133,7 @@ record ApplicationImage(
     BillOfMaterials bill = BillOfMaterials.of(bills, others, inside.resolve("inside.json"));
     bill.write(app.resolve("bill-of-materials.cdx.json"), version, modifiedTime.toString());
     notices.write(app.resolve("THIRD-PARTY-NOTICES.txt"), bill.parts().values());
-    SourceOffer offer = new SourceOffer(version, jdk.description(), bill.parts().values());
+    SourceOffer offer = new SourceOffer(version, runtimes, bill.parts().values());
     Files.writeString(
         app.resolve(SourceOffer.FILE),
         offer.fill(Files.readString(inside.resolve(SourceOffer.FILE))));

@@ -50,7 +50,7 @@ public final class ChartFrameScheduler implements AutoCloseable {
   /** Schedules one frame at a time, so that a new frame rate applies at once. */
   void scheduleFrame(IntSupplier framesPerSecond) {
     long period = TimeUnit.SECONDS.toMicros(1) / framesPerSecond.getAsInt();
-    var unused = thread.schedule(() -> renderFrame(framesPerSecond), period, TimeUnit.MICROSECONDS);
+    var _ = thread.schedule(() -> renderFrame(framesPerSecond), period, TimeUnit.MICROSECONDS);
   }
 
   private void renderFrame(IntSupplier framesPerSecond) {
@@ -101,14 +101,13 @@ public final class ChartFrameScheduler implements AutoCloseable {
     ChartFrame frame = frameBuilder.build(all, wanted);
     lastInput = next;
     drawing.set(true);
-    ui.execute(
-        () -> {
-          try {
-            screen.accept(frame);
-          } finally {
-            drawing.set(false);
-          }
-        });
+    ui.execute(() -> {
+      try {
+        screen.accept(frame);
+      } finally {
+        drawing.set(false);
+      }
+    });
   }
 
   @Override

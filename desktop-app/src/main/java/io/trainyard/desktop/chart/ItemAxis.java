@@ -50,7 +50,7 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
       return new ItemAxis(title, new AxisRange(0, 1), false, List.of());
     }
     double from = distinct.get(0);
-    double to = distinct.get(distinct.size() - 1);
+    double to = distinct.getLast();
     boolean logarithmic = from > 0 && to / from >= LOGARITHMIC_FACTOR;
     ItemAxis bare = new ItemAxis(title, new AxisRange(from, to), logarithmic, List.of());
     return bare.withTicks(bare.tickValues(distinct), format);
@@ -114,7 +114,7 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     List<Double> shown =
         values.stream().filter(value -> reach == 0 || Math.abs(value - best) <= reach).toList();
     ItemAxis axis = ofNumbers(title, shown, format);
-    double end = shown.get(shown.size() - 1);
+    double end = shown.getLast();
     return shown.size() == values.size()
         ? axis
         : axis.withEnd(new Tick(end, (end < best ? "≤ " : "≥ ") + format.apply(end)));

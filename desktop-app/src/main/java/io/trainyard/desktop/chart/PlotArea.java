@@ -87,11 +87,10 @@ final class PlotArea {
     xAxis.setTicks(pixels -> linearTicks(xAxis, pixels / X_TICK_DISTANCE, minStep, false));
     xAxis.setRange(frame.x().from(), frame.x().to() + frame.x().width() * DOT_ROOM / width());
     yAxis.setLogarithmic(frame.logarithmic());
-    yAxis.setTicks(
-        pixels ->
-            frame.logarithmic()
-                ? logarithmicTicks(frame.y(), pixels)
-                : linearTicks(yAxis, pixels / Y_TICK_DISTANCE, 0, percent));
+    yAxis.setTicks(pixels ->
+        frame.logarithmic()
+            ? logarithmicTicks(frame.y(), pixels)
+            : linearTicks(yAxis, pixels / Y_TICK_DISTANCE, 0, percent));
     double room = frame.logarithmic() ? 0 : frame.y().width() * DOT_ROOM / height();
     yAxis.setRange(frame.y().from() - room, frame.y().to() + room);
     // An empty chart is hidden, but JavaFX carries out the drawing of a hidden canvas, too.

@@ -61,6 +61,7 @@ public final class ComposeControl {
         new ProcessBuilder(
                 CurrentJava.path().toString(),
                 "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 Installation.find().jars(Program.CLI) + File.separator + "*",
                 "io.trainyard.cli.Main",
@@ -105,7 +106,7 @@ public final class ComposeControl {
    * whole output; otherwise the last line.
    */
   static String failureReason(List<String> lines) {
-    String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+    String last = lines.isEmpty() ? "" : lines.getLast();
     if (!last.endsWith(ComposeTool.SEE_ABOVE) || lines.size() == 1) {
       return last;
     }
@@ -116,7 +117,7 @@ public final class ComposeControl {
             .filter(line -> ERROR_LINE.matcher(line).find())
             .reduce((earlier, later) -> later)
             .map(line -> NOISE.matcher(line).replaceAll(""))
-            .orElse(output.get(output.size() - 1));
+            .orElse(output.getLast());
     return output.size() > 1 ? error + "\n" + String.join("\n", output) : error;
   }
 }

@@ -67,7 +67,7 @@ public final class LocalClusterControl {
   /** Ends an interrupted backup, restore or move, before the window decides what to start. */
   public void settleInterruptedWork() {
     try {
-      var unused = new InterruptedWork(home, notes::add).settleIfIdle();
+      var _ = new InterruptedWork(home, notes::add).settleIfIdle();
     } catch (IOException | LocalClusterException e) {
       notes.add(String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
@@ -107,7 +107,7 @@ public final class LocalClusterControl {
   public void startEarly() {
     try {
       if (startsUnasked()) {
-        var unused = start(StartIntent.HOME, (bytes, of) -> {}, status -> {});
+        var _ = start(StartIntent.HOME, (bytes, of) -> {}, status -> {});
       }
     } catch (IOException | LocalClusterException e) {
       log().atDebug().setCause(e).log("The early start failed; the window will say why");
@@ -204,13 +204,11 @@ public final class LocalClusterControl {
     if (latest == null) {
       return Optional.empty();
     }
-    var unused = latest.await(LAUNCH_SECONDS, TimeUnit.SECONDS);
+    var _ = latest.await(LAUNCH_SECONDS, TimeUnit.SECONDS);
     return status()
         .filter(now -> now.wasStartedByThisProcess() && now.phase().isAlive() && !isJoined(now))
-        .filter(
-            now ->
-                now.services().stream()
-                    .noneMatch(service -> service.kind() == ServiceKind.GATEWAY));
+        .filter(now ->
+            now.services().stream().noneMatch(service -> service.kind() == ServiceKind.GATEWAY));
   }
 
   /** Whether it only has workers for the cluster of another computer. */

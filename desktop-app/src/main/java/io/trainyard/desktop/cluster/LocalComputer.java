@@ -83,7 +83,7 @@ public record LocalComputer(
     Guest guest = new Guest(home);
     Optional<JoinedCluster> cluster = guest.cluster();
     if (cluster.isPresent()) {
-      var unused = guest.leave(cluster.get(), () -> {});
+      var _ = guest.leave(cluster.get(), () -> {});
     }
     guest.leaveRemote();
     return asItIs();

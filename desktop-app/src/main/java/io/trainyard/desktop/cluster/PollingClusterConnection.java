@@ -142,31 +142,28 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
 
   @Override
   public void updateRun(RunView run) {
-    onPollingThread(
-        () -> {
-          runListPoller.put(run);
-          publish(lastState, lastSnapshot.withRuns(runListPoller.newestFirst()));
-        });
+    onPollingThread(() -> {
+      runListPoller.put(run);
+      publish(lastState, lastSnapshot.withRuns(runListPoller.newestFirst()));
+    });
   }
 
   @Override
   public void refresh() {
     if (refreshPending.compareAndSet(false, true)) {
-      onPollingThread(
-          () -> {
-            refreshPending.set(false);
-            poll();
-          });
+      onPollingThread(() -> {
+        refreshPending.set(false);
+        poll();
+      });
     }
   }
 
   /** Discards the state and connects to the cluster that is selected now. */
   public void reconnect() {
-    onPollingThread(
-        () -> {
-          address = null;
-          poll();
-        });
+    onPollingThread(() -> {
+      address = null;
+      poll();
+    });
   }
 
   private void onPollingThread(Runnable work) {
@@ -352,11 +349,10 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   private void publish(ConnectionState newState, ClusterSnapshot newSnapshot) {
     lastState = newState;
     lastSnapshot = newSnapshot;
-    ui.execute(
-        () -> {
-          snapshot.set(newSnapshot);
-          state.set(newState);
-        });
+    ui.execute(() -> {
+      snapshot.set(newSnapshot);
+      state.set(newState);
+    });
   }
 
   @Override

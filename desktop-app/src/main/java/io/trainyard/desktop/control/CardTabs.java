@@ -12,12 +12,11 @@ public final class CardTabs extends HBox {
     getStyleClass().add("card-tabs");
     group
         .selectedToggleProperty()
-        .addListener(
-            (property, before, now) -> {
-              if (now == null && before != null) {
-                group.selectToggle(before);
-              }
-            });
+        .addListener((property, before, now) -> {
+          if (now == null && before != null) {
+            group.selectToggle(before);
+          }
+        });
   }
 
   /** Adds a tab whose action runs each time it is selected. */
@@ -28,12 +27,11 @@ public final class CardTabs extends HBox {
     button.setMinWidth(USE_PREF_SIZE);
     button
         .selectedProperty()
-        .addListener(
-            (property, before, now) -> {
-              if (now) {
-                onSelect.run();
-              }
-            });
+        .addListener((property, before, now) -> {
+          if (now) {
+            onSelect.run();
+          }
+        });
     getChildren().add(button);
     return button;
   }

@@ -17,13 +17,12 @@ public final class ClickableNode {
     node.setAccessibleRole(AccessibleRole.BUTTON);
     node.setAccessibleText(text);
     node.setOnMouseClicked(event -> action.run());
-    node.setOnKeyPressed(
-        event -> {
-          if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
-            event.consume();
-            action.run();
-          }
-        });
+    node.setOnKeyPressed(event -> {
+      if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
+        event.consume();
+        action.run();
+      }
+    });
   }
 
   /**

@@ -18,24 +18,22 @@ public final class FileDrops {
   public static void accept(Node node, Consumer<List<Path>> dropped) {
     // An inner node that takes the files keeps the event from the handler below.
     node.addEventFilter(DragEvent.DRAG_OVER, event -> node.getStyleClass().remove(OVER));
-    node.setOnDragOver(
-        event -> {
-          if (event.getDragboard().hasFiles()) {
-            event.acceptTransferModes(TransferMode.COPY);
-            node.getStyleClass().add(OVER);
-          }
-          event.consume();
-        });
+    node.setOnDragOver(event -> {
+      if (event.getDragboard().hasFiles()) {
+        event.acceptTransferModes(TransferMode.COPY);
+        node.getStyleClass().add(OVER);
+      }
+      event.consume();
+    });
     node.setOnDragExited(event -> node.getStyleClass().remove(OVER));
-    node.setOnDragDropped(
-        event -> {
-          node.getStyleClass().remove(OVER);
-          List<File> files = event.getDragboard().getFiles();
-          if (!files.isEmpty()) {
-            dropped.accept(files.stream().map(File::toPath).toList());
-          }
-          event.setDropCompleted(!files.isEmpty());
-          event.consume();
-        });
+    node.setOnDragDropped(event -> {
+      node.getStyleClass().remove(OVER);
+      List<File> files = event.getDragboard().getFiles();
+      if (!files.isEmpty()) {
+        dropped.accept(files.stream().map(File::toPath).toList());
+      }
+      event.setDropCompleted(!files.isEmpty());
+      event.consume();
+    });
   }
 }

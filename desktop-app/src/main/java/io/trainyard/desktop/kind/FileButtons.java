@@ -57,13 +57,12 @@ public record FileButtons(Translations texts, Consumer<List<Path>> open) {
 
   private Button button(String key, Function<Window, @Nullable List<File>> dialog) {
     Button button = Buttons.of(texts.get(key), () -> {});
-    button.setOnAction(
-        event -> {
-          List<File> chosen = dialog.apply(button.getScene().getWindow());
-          if (chosen != null) {
-            open.accept(chosen.stream().map(File::toPath).toList());
-          }
-        });
+    button.setOnAction(event -> {
+      List<File> chosen = dialog.apply(button.getScene().getWindow());
+      if (chosen != null) {
+        open.accept(chosen.stream().map(File::toPath).toList());
+      }
+    });
     return button;
   }
 }

@@ -91,7 +91,7 @@ final class FeedDeduplicator {
   synchronized void deliverLive(List<Metric> points) {
     List<Metric> fresh = points.stream().filter(delivered::isNew).toList();
     deliver(fresh);
-    Metric newest = fresh.isEmpty() ? null : fresh.get(fresh.size() - 1);
+    Metric newest = fresh.isEmpty() ? null : fresh.getLast();
     // Points from before the start of the feed are old, but not delayed.
     if (newest != null && newest.at().isAfter(began)) {
       long behind = Math.max(0, Duration.between(newest.at(), clock.instant()).toMillis());

@@ -136,7 +136,7 @@ final class RunFeed implements LiveFeeds.Feed {
   }
 
   private boolean followAttempt(AttemptView first) throws InterruptedException {
-    var unused = history.start();
+    var _ = history.start();
     TrainyardClient client = cluster.get();
     List<String> addresses =
         BrokerConnection.reachable(client.cluster().view().kafka(), client.master());

@@ -48,11 +48,10 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
         ServiceProblems.plain(texts, view).stream()
             .min(Comparator.comparing(problem -> problem.tone() != StatusTone.DANGER))
             .map(ServiceProblems.Entry::title)
-            .orElseGet(
-                () ->
-                    embedded
-                        ? texts.get("shell.embedded")
-                        : texts.get("shell.clusterFacts", view.workers().size()));
+            .orElseGet(() ->
+                embedded
+                    ? texts.get("shell.embedded")
+                    : texts.get("shell.clusterFacts", view.workers().size()));
     String word = texts.get("shell.cluster." + state.name().toLowerCase(Locale.ROOT));
     return new ClusterCondition(StatusTone.of(state), word, facts);
   }

@@ -107,11 +107,10 @@ final class MainWindow {
     question
         .showAndWait()
         .filter(answer -> !answer.equals(cancel))
-        .ifPresent(
-            answer -> {
-              session.localCluster().stopOnLeaving(answer.equals(stop));
-              stage.close();
-            });
+        .ifPresent(answer -> {
+          session.localCluster().stopOnLeaving(answer.equals(stop));
+          stage.close();
+        });
   }
 
   /** Saves the position. Call it before the session closes. */

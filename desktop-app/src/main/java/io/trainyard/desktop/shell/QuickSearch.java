@@ -78,12 +78,11 @@ final class QuickSearch {
     box.getStyleClass().add("search-panel");
     overlay.getStyleClass().add("search-overlay");
     overlay.setVisible(false);
-    overlay.setOnMousePressed(
-        event -> {
-          if (event.getTarget() == overlay) {
-            close();
-          }
-        });
+    overlay.setOnMousePressed(event -> {
+      if (event.getTarget() == overlay) {
+        close();
+      }
+    });
   }
 
   Node node() {
@@ -147,14 +146,12 @@ final class QuickSearch {
     for (RunView run : matching(context.snapshot().runs(), part)) {
       results.add(new SearchResult(() -> line(run), () -> go.openRun(run.runId())));
     }
-    ACTIONS.forEach(
-        (button, key) -> {
-          if (wordsOf(button, key).contains(part)) {
-            results.add(
-                new SearchResult(
-                    () -> line(PageName.SERVICES, texts.get(key)), () -> press(button)));
-          }
-        });
+    ACTIONS.forEach((button, key) -> {
+      if (wordsOf(button, key).contains(part)) {
+        results.add(
+            new SearchResult(() -> line(PageName.SERVICES, texts.get(key)), () -> press(button)));
+      }
+    });
     list.getItems().setAll(results);
     list.getSelectionModel().selectFirst();
   }

@@ -62,9 +62,8 @@ final class WaitingDataCard extends VBox {
     List<Path> files =
         given.stream()
             .map(Path::toAbsolutePath)
-            .flatMap(
-                path ->
-                    Files.isDirectory(path) ? Multipart.filesIn(path).stream() : Stream.of(path))
+            .flatMap(path ->
+                Files.isDirectory(path) ? Multipart.filesIn(path).stream() : Stream.of(path))
             .toList();
     return new Found(
         files.stream()

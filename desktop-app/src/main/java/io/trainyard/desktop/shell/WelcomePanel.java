@@ -190,13 +190,12 @@ final class WelcomePanel extends ScrollPane {
   private void begin(BackgroundTask<?> start) {
     RunningTask running = context.start(start);
     starting = running;
-    running.onEnd(
-        () -> {
-          starting = null;
-          if (running.isCancelled()) {
-            clear();
-          }
-        });
+    running.onEnd(() -> {
+      starting = null;
+      if (running.isCancelled()) {
+        clear();
+      }
+    });
   }
 
   /** Starts Trainyard on this computer, or switches its mode. */
@@ -206,11 +205,10 @@ final class WelcomePanel extends ScrollPane {
     begin(
         BackgroundTask.of(texts.get("welcome.starting"), task -> run(intent, task))
             .onSuccess(this::started)
-            .onFailure(
-                failure -> {
-                  switchFailed = intent != StartIntent.HOME;
-                  showFailure(failure, () -> start(intent));
-                }));
+            .onFailure(failure -> {
+              switchFailed = intent != StartIntent.HOME;
+              showFailure(failure, () -> start(intent));
+            }));
   }
 
   /** Reports progress from the first moment, because an animated bar slows the start down. */
@@ -231,16 +229,14 @@ final class WelcomePanel extends ScrollPane {
     progress.showWork(change.title(), 0);
     begin(
         BackgroundTask.of(change.title(), task -> run(change, task))
-            .onSuccess(
-                status -> {
-                  started(status);
-                  change.then().run();
-                })
-            .onFailure(
-                failure -> {
-                  switchFailed = true;
-                  showFailure(failure, () -> start(change));
-                }));
+            .onSuccess(status -> {
+              started(status);
+              change.then().run();
+            })
+            .onFailure(failure -> {
+              switchFailed = true;
+              showFailure(failure, () -> start(change));
+            }));
   }
 
   private LocalClusterStatus run(LocalChange change, TaskProgressReporter task)
@@ -248,14 +244,13 @@ final class WelcomePanel extends ScrollPane {
     SupervisorOptions next =
         change
             .work()
-            .run(
-                (done, total) -> {
-                  task.reportBytes(done, total);
-                  context
-                      .tasks()
-                      .ui()
-                      .execute(() -> progress.showWork(change.title(), (double) done / total));
-                });
+            .run((done, total) -> {
+              task.reportBytes(done, total);
+              context
+                  .tasks()
+                  .ui()
+                  .execute(() -> progress.showWork(change.title(), (double) done / total));
+            });
     return localCluster.start(next, progress.javaProgress(), status -> show(status, task));
   }
 

@@ -96,12 +96,11 @@ final class WindowBoundsMemory {
   /** Whether enough of the title bar is on a screen to move the window. */
   static boolean isReachable(WindowBounds bounds, List<Rectangle2D> screens) {
     return screens.stream()
-        .anyMatch(
-            screen ->
-                bounds.x() + bounds.width() - MIN_VISIBLE > screen.getMinX()
-                    && bounds.x() + MIN_VISIBLE < screen.getMaxX()
-                    && bounds.y() >= screen.getMinY() - 1
-                    && bounds.y() + MIN_VISIBLE < screen.getMaxY());
+        .anyMatch(screen ->
+            bounds.x() + bounds.width() - MIN_VISIBLE > screen.getMinX()
+                && bounds.x() + MIN_VISIBLE < screen.getMaxX()
+                && bounds.y() >= screen.getMinY() - 1
+                && bounds.y() + MIN_VISIBLE < screen.getMaxY());
   }
 
   /** The position and size while not maximized, and whether the window is maximized. */

@@ -230,14 +230,13 @@ final class WindowContent implements Navigation, AutoCloseable {
   }
 
   private void withRunningCluster(String name, List<Path> files, Runnable action) {
-    waitingAction.set(
-        () -> {
-          pageAfterStart = null;
-          welcome.clear();
-          if (mayTrain()) {
-            action.run();
-          }
-        });
+    waitingAction.set(() -> {
+      pageAfterStart = null;
+      welcome.clear();
+      if (mayTrain()) {
+        action.run();
+      }
+    });
     refresh();
     if (waitingAction.isWaiting()) {
       welcome.showData(name, files);

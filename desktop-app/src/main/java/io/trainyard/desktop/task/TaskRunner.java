@@ -71,13 +71,12 @@ public final class TaskRunner implements AutoCloseable {
 
   private <T> void work(BackgroundTask<T> task, RunningTask running) {
     Runnable outcome = outcome(task, running);
-    ui.execute(
-        () -> {
-          running.end();
-          if (!running.isCancelled()) {
-            outcome.run();
-          }
-        });
+    ui.execute(() -> {
+      running.end();
+      if (!running.isCancelled()) {
+        outcome.run();
+      }
+    });
   }
 
   private <T> Runnable outcome(BackgroundTask<T> task, RunningTask running) {

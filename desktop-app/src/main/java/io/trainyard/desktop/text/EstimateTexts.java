@@ -120,14 +120,11 @@ public record EstimateTexts(Translations texts) {
     return texts
         .sentences()
         .find("conclusion." + end.outcome(), winner.items(), verdict().score(winner), usual)
-        .map(
-            text ->
-                text
-                    + caveat
-                    + " "
-                    + texts
-                        .sentences()
-                        .get(advised ? "conclusion.useWinner" : "conclusion.useDefault"))
+        .map(text ->
+            text
+                + caveat
+                + " "
+                + texts.sentences().get(advised ? "conclusion.useWinner" : "conclusion.useDefault"))
         .orElse(end.sentence());
   }
 

@@ -48,10 +48,9 @@ public record HyperparameterTexts(Translations texts) {
   /** Names and values in one line, such as "Units 64, 32 · Dropout 0.2". */
   public String summary(Map<String, Object> values) {
     return HyperparameterCatalog.additional().stream()
-        .flatMap(
-            definition ->
-                Optional.ofNullable(values.get(definition.key())).stream()
-                    .map(value -> label(definition) + " " + brief(value(value))))
+        .flatMap(definition ->
+            Optional.ofNullable(values.get(definition.key())).stream()
+                .map(value -> label(definition) + " " + brief(value(value))))
         .collect(Collectors.joining(" · "));
   }
 

@@ -108,7 +108,7 @@ class ChartFrameSchedulerTest {
 
     @Override
     public void execute(Runnable work) {
-      var unused = super.schedule(work, 0, TimeUnit.NANOSECONDS);
+      var _ = super.schedule(work, 0, TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -25,25 +25,23 @@ class FlagLayerTest {
   @Test
   void keepsTextsWithinTheChartAlsoIfItWasDrawnBeforeItWasShown() throws Exception {
     double right =
-        WindowThread.get(
-            () -> {
-              PlotArea plot =
-                  new PlotArea(new ChartTheme(new ActiveTheme(Theme.DARK)), Locale.ROOT);
-              plot.resize(WIDTH, HEIGHT);
-              FlagLayer flags = new FlagLayer(plot);
-              flags.show(
-                  List.of(new ChartFlag(1, 0, "worker-2 lost", ChartFlag.Kind.LOSS)),
-                  ChartFlag::iteration);
-              Pane root = new Pane(flags);
-              new Scene(root, WIDTH, HEIGHT);
-              root.applyCss();
-              root.layout();
-              return flags.getChildren().stream()
-                  .filter(Label.class::isInstance)
-                  .mapToDouble(label -> label.getBoundsInParent().getMaxX())
-                  .max()
-                  .orElseThrow();
-            });
+        WindowThread.get(() -> {
+          PlotArea plot = new PlotArea(new ChartTheme(new ActiveTheme(Theme.DARK)), Locale.ROOT);
+          plot.resize(WIDTH, HEIGHT);
+          FlagLayer flags = new FlagLayer(plot);
+          flags.show(
+              List.of(new ChartFlag(1, 0, "worker-2 lost", ChartFlag.Kind.LOSS)),
+              ChartFlag::iteration);
+          Pane root = new Pane(flags);
+          new Scene(root, WIDTH, HEIGHT);
+          root.applyCss();
+          root.layout();
+          return flags.getChildren().stream()
+              .filter(Label.class::isInstance)
+              .mapToDouble(label -> label.getBoundsInParent().getMaxX())
+              .max()
+              .orElseThrow();
+        });
 
     assertThat(right).isBetween(PlotArea.LEFT + 20, (double) WIDTH);
   }

@@ -29,16 +29,14 @@ class PlotAreaTest {
   @Test
   void keepsTheColourOfItsLabelsAfterACurveInTheSameColour() throws Exception {
     double darkest =
-        WindowThread.get(
-            () -> {
-              PlotArea plot =
-                  new PlotArea(new ChartTheme(new ActiveTheme(Theme.DARK)), Locale.ROOT);
-              plot.resize(WIDTH, HEIGHT);
-              new Scene(new StackPane(plot.canvas()), WIDTH, HEIGHT);
-              plot.show(frame(ThemePalette.SERIES - 1));
-              plot.show(frame(ThemePalette.SERIES - 1));
-              return darkestOfLabels(plot.canvas().snapshot(null, null));
-            });
+        WindowThread.get(() -> {
+          PlotArea plot = new PlotArea(new ChartTheme(new ActiveTheme(Theme.DARK)), Locale.ROOT);
+          plot.resize(WIDTH, HEIGHT);
+          new Scene(new StackPane(plot.canvas()), WIDTH, HEIGHT);
+          plot.show(frame(ThemePalette.SERIES - 1));
+          plot.show(frame(ThemePalette.SERIES - 1));
+          return darkestOfLabels(plot.canvas().snapshot(null, null));
+        });
 
     assertThat(darkest)
         .isGreaterThan(ThemePalette.of(Theme.DARK).colour("muted").getBrightness() - 0.1)
@@ -48,19 +46,17 @@ class PlotAreaTest {
   @Test
   void hasNoGroundAfterItWasDrawnEmpty() throws Exception {
     double corner =
-        WindowThread.get(
-            () -> {
-              PlotArea plot =
-                  new PlotArea(new ChartTheme(new ActiveTheme(Theme.LIGHT)), Locale.ROOT);
-              new Scene(new StackPane(plot.canvas()), WIDTH, HEIGHT);
-              plot.resize(WIDTH, HEIGHT);
-              plot.show(frame(0));
-              return plot.canvas()
-                  .snapshot(null, null)
-                  .getPixelReader()
-                  .getColor(1, HEIGHT - 2)
-                  .getBrightness();
-            });
+        WindowThread.get(() -> {
+          PlotArea plot = new PlotArea(new ChartTheme(new ActiveTheme(Theme.LIGHT)), Locale.ROOT);
+          new Scene(new StackPane(plot.canvas()), WIDTH, HEIGHT);
+          plot.resize(WIDTH, HEIGHT);
+          plot.show(frame(0));
+          return plot.canvas()
+              .snapshot(null, null)
+              .getPixelReader()
+              .getColor(1, HEIGHT - 2)
+              .getBrightness();
+        });
 
     assertThat(corner).isEqualTo(1);
   }

@@ -36,14 +36,13 @@ class TimeMarksTest {
     WindowThread.start();
 
     List<Node> nodes =
-        WindowThread.get(
-            () -> {
-              TimeMarks marks = new TimeMarks(new Translations(Language.ENGLISH));
-              marks.show(period);
-              marks.resize(100, 20);
-              marks.layout();
-              return List.copyOf(marks.getChildren());
-            });
+        WindowThread.get(() -> {
+          TimeMarks marks = new TimeMarks(new Translations(Language.ENGLISH));
+          marks.show(period);
+          marks.resize(100, 20);
+          marks.layout();
+          return List.copyOf(marks.getChildren());
+        });
 
     assertThat(nodes)
         .extracting(node -> (int) Math.ceil(node.getBoundsInParent().getCenterX()))

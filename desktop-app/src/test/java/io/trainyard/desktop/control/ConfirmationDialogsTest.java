@@ -23,9 +23,8 @@ class ConfirmationDialogsTest {
     Translations german = new Translations(Language.GERMAN);
 
     Alert question =
-        WindowThread.get(
-            () ->
-                ConfirmationDialogs.question(german, "Modell entfernen", "Wirklich?", "Entfernen"));
+        WindowThread.get(() ->
+            ConfirmationDialogs.question(german, "Modell entfernen", "Wirklich?", "Entfernen"));
 
     List<ButtonType> answers = question.getButtonTypes();
     assertThat(answers).extracting(ButtonType::getText).containsExactly("Entfernen", "Abbrechen");
@@ -38,14 +37,13 @@ class ConfirmationDialogsTest {
     Translations english = new Translations(Language.ENGLISH);
 
     List<Boolean> defaults =
-        WindowThread.get(
-            () -> {
-              Alert question = ConfirmationDialogs.question(english, "Delete", "Sure?", "Delete");
-              return question.getButtonTypes().stream()
-                  .map(answer -> question.getDialogPane().lookupButton(answer))
-                  .map(button -> ((Button) button).isDefaultButton())
-                  .toList();
-            });
+        WindowThread.get(() -> {
+          Alert question = ConfirmationDialogs.question(english, "Delete", "Sure?", "Delete");
+          return question.getButtonTypes().stream()
+              .map(answer -> question.getDialogPane().lookupButton(answer))
+              .map(button -> ((Button) button).isDefaultButton())
+              .toList();
+        });
 
     assertThat(defaults).containsExactly(false, true);
   }

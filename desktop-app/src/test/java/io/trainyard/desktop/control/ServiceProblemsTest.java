@@ -74,14 +74,13 @@ class ServiceProblemsTest {
         new Health(
             Health.State.DEGRADED, "master-1", "master", "1", 1, List.of(service), null, null);
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(workers), List.of(), 0, 0);
-    return WindowThread.get(
-        () ->
-            ServiceProblems.detailed(new Translations(Language.GERMAN), cluster).stream()
-                .map(ServiceProblems.Entry::box)
-                .flatMap(box -> box.getChildren().stream())
-                .flatMap(node -> node instanceof Label label ? Stream.of(label) : Stream.empty())
-                .map(Label::getText)
-                .toList());
+    return WindowThread.get(() ->
+        ServiceProblems.detailed(new Translations(Language.GERMAN), cluster).stream()
+            .map(ServiceProblems.Entry::box)
+            .flatMap(box -> box.getChildren().stream())
+            .flatMap(node -> node instanceof Label label ? Stream.of(label) : Stream.empty())
+            .map(Label::getText)
+            .toList());
   }
 
   private static WorkerView worker(String id, String status) {

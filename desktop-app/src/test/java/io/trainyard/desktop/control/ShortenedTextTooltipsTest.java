@@ -33,26 +33,24 @@ class ShortenedTextTooltipsTest {
   @SuppressWarnings("NullAway.Init") // Set on the JavaFX thread before this method returns.
   void open() throws Exception {
     stage =
-        WindowThread.get(
-            () -> {
-              Scene scene = new Scene(new VBox(longName, shortName), 120, 80);
-              new ShortenedTextTooltips().follow(scene);
-              Stage opened = new Stage();
-              opened.setScene(scene);
-              opened.show();
-              scene.getRoot().applyCss();
-              scene.getRoot().layout();
-              return opened;
-            });
+        WindowThread.get(() -> {
+          Scene scene = new Scene(new VBox(longName, shortName), 120, 80);
+          new ShortenedTextTooltips().follow(scene);
+          Stage opened = new Stage();
+          opened.setScene(scene);
+          opened.show();
+          scene.getRoot().applyCss();
+          scene.getRoot().layout();
+          return opened;
+        });
   }
 
   @AfterEach
   void close() throws Exception {
-    WindowThread.get(
-        () -> {
-          stage.close();
-          return stage;
-        });
+    WindowThread.get(() -> {
+      stage.close();
+      return stage;
+    });
   }
 
   @Test
@@ -65,33 +63,30 @@ class ShortenedTextTooltipsTest {
   @Test
   void removesTheTextOfACellThatShowsAnotherRow() throws Exception {
     assertThat(tooltipAfterMovingTo(longName)).isPresent();
-    WindowThread.get(
-        () -> {
-          longName.setText("mlp");
-          longName.getScene().getRoot().layout();
-          return longName;
-        });
+    WindowThread.get(() -> {
+      longName.setText("mlp");
+      longName.getScene().getRoot().layout();
+      return longName;
+    });
 
     assertThat(tooltipAfterMovingTo(longName)).isEmpty();
   }
 
   @Test
   void keepsATooltipThatExplainsMore() throws Exception {
-    WindowThread.get(
-        () -> {
-          longName.setTooltip(new Tooltip("explained"));
-          return longName;
-        });
+    WindowThread.get(() -> {
+      longName.setTooltip(new Tooltip("explained"));
+      return longName;
+    });
 
     assertThat(tooltipAfterMovingTo(longName)).contains("explained");
   }
 
   private static Optional<String> tooltipAfterMovingTo(Label label) throws Exception {
-    return WindowThread.get(
-        () -> {
-          label.fireEvent(move());
-          return Optional.ofNullable(label.getTooltip()).map(Tooltip::getText);
-        });
+    return WindowThread.get(() -> {
+      label.fireEvent(move());
+      return Optional.ofNullable(label.getTooltip()).map(Tooltip::getText);
+    });
   }
 
   private static MouseEvent move() {

@@ -171,11 +171,10 @@ class RunFeedTest {
     assertThat(received).containsExactly("1", "2", "3", "3", "4", "5");
     assertThat(brokers.locations)
         .singleElement()
-        .satisfies(
-            location -> {
-              assertThat(location.metrics()).isEqualTo(END.metrics());
-              assertThat(location.logs()).isEqualTo(END.logs());
-            });
+        .satisfies(location -> {
+          assertThat(location.metrics()).isEqualTo(END.metrics());
+          assertThat(location.logs()).isEqualTo(END.logs());
+        });
   }
 
   @Test

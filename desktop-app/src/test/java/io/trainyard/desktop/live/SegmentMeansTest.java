@@ -50,7 +50,7 @@ class SegmentMeansTest {
             all.get(0),
             all.stream().min(byLoss).orElseThrow(),
             all.stream().max(byLoss).orElseThrow(),
-            all.get(all.size() - 1))
+            all.getLast())
         .distinct()
         .sorted(Comparator.comparingLong(Metric.Iteration::sequence))
         .toList();

@@ -26,14 +26,13 @@ class LogCardTest {
     ManualTaskExecutor tasks = new ManualTaskExecutor();
 
     String shown =
-        WindowThread.get(
-            () -> {
-              LogCard card = LogCard.ofRun(new Translations(Language.ENGLISH), tasks.tasks());
-              card.show(log("of the first run"));
-              card.show(log("of the second run"));
-              tasks.doAll();
-              return ((ListView<?>) card.lines()).getItems().toString();
-            });
+        WindowThread.get(() -> {
+          LogCard card = LogCard.ofRun(new Translations(Language.ENGLISH), tasks.tasks());
+          card.show(log("of the first run"));
+          card.show(log("of the second run"));
+          tasks.doAll();
+          return ((ListView<?>) card.lines()).getItems().toString();
+        });
 
     assertThat(shown).contains("of the second run").doesNotContain("of the first run");
   }

@@ -33,8 +33,7 @@ public final class DialogAnswers {
 
   private static void press(String answer, List<String> texts) {
     List<Window> windows = Window.getWindows();
-    if (texts.isEmpty()
-        && windows.get(windows.size() - 1).getScene().getRoot() instanceof DialogPane pane) {
+    if (texts.isEmpty() && windows.getLast().getScene().getRoot() instanceof DialogPane pane) {
       texts.addAll(List.of(pane.getHeaderText(), pane.getContentText()));
       pane.getButtonTypes().forEach(type -> texts.add(type.getText()));
       pane.getButtonTypes().stream()

@@ -112,11 +112,10 @@ public final class SampleOptions {
     return Stream.of(Encoder.values())
         .filter(encoder -> encoder.input() == input)
         .map(Encoder::key)
-        .flatMap(
-            key ->
-                Stream.of(
-                    applicable(ModelType.MLP, key, false, "encoder fineTune folds"),
-                    applicable(ModelType.MLP, key, true, "encoder fineTune gradient")))
+        .flatMap(key ->
+            Stream.of(
+                applicable(ModelType.MLP, key, false, "encoder fineTune folds"),
+                applicable(ModelType.MLP, key, true, "encoder fineTune gradient")))
         .toList();
   }
 

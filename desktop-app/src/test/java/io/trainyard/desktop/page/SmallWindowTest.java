@@ -37,11 +37,10 @@ class SmallWindowTest {
   @BeforeAll
   static void toolkit() throws Exception {
     WindowThread.start();
-    WindowThread.get(
-        () -> {
-          StyleSheets.loadFonts();
-          return true;
-        });
+    WindowThread.get(() -> {
+      StyleSheets.loadFonts();
+      return true;
+    });
   }
 
   @ParameterizedTest

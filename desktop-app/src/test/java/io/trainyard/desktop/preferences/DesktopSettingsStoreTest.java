@@ -70,11 +70,10 @@ class DesktopSettingsStoreTest {
     preferences.change(settings -> settings.withTheme(Theme.LIGHT));
 
     FutureTask<Boolean> end =
-        new FutureTask<>(
-            () -> {
-              preferences.close();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          preferences.close();
+          return true;
+        });
     Thread closing = new Thread(end);
     closing.start();
     await().atMost(LIMIT).until(() -> end.isDone() || closing.getState() == Thread.State.BLOCKED);

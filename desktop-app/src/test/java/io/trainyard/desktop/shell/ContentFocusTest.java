@@ -32,25 +32,23 @@ class ContentFocusTest {
   @SuppressWarnings("NullAway.Init") // Set on the JavaFX thread before this method returns.
   void open() throws Exception {
     stage =
-        WindowThread.get(
-            () -> {
-              Scene scene = new Scene(new HBox(search, content));
-              new ContentFocus(content, () -> KeyboardFocus.moveInto(content)).follow(scene);
-              Stage opened = new Stage();
-              opened.setScene(scene);
-              opened.show();
-              start.requestFocus();
-              return opened;
-            });
+        WindowThread.get(() -> {
+          Scene scene = new Scene(new HBox(search, content));
+          new ContentFocus(content, () -> KeyboardFocus.moveInto(content)).follow(scene);
+          Stage opened = new Stage();
+          opened.setScene(scene);
+          opened.show();
+          start.requestFocus();
+          return opened;
+        });
   }
 
   @AfterEach
   void close() throws Exception {
-    WindowThread.get(
-        () -> {
-          stage.close();
-          return stage;
-        });
+    WindowThread.get(() -> {
+      stage.close();
+      return stage;
+    });
   }
 
   @Test
@@ -62,11 +60,10 @@ class ContentFocusTest {
 
   @Test
   void usersCanLeaveThePage() throws Exception {
-    WindowThread.get(
-        () -> {
-          search.requestFocus();
-          return search;
-        });
+    WindowThread.get(() -> {
+      search.requestFocus();
+      return search;
+    });
 
     assertThat(focusAfterTheNextFrame()).isSameAs(search);
   }

@@ -51,29 +51,26 @@ class MainWindowTest {
   @BeforeEach
   @SuppressWarnings("NullAway.Init") // Set on the JavaFX thread before this method returns.
   void open() throws Exception {
-    WindowThread.get(
-        () -> {
-          StyleSheets.loadFonts();
-          Map<String, String> environment = Map.of("TRAINYARD_HOME", home.toString());
-          LocalClusterControl local =
-              new LocalClusterControl(TrainyardHome.open(home), environment);
-          session = ApplicationSession.open(environment, local, page -> {});
-          stage = new Stage();
-          window = new MainWindow(stage, session);
-          window.show();
-          return window;
-        });
+    WindowThread.get(() -> {
+      StyleSheets.loadFonts();
+      Map<String, String> environment = Map.of("TRAINYARD_HOME", home.toString());
+      LocalClusterControl local = new LocalClusterControl(TrainyardHome.open(home), environment);
+      session = ApplicationSession.open(environment, local, page -> {});
+      stage = new Stage();
+      window = new MainWindow(stage, session);
+      window.show();
+      return window;
+    });
   }
 
   @AfterEach
   void end() throws Exception {
-    WindowThread.get(
-        () -> {
-          window.close();
-          stage.close();
-          session.close();
-          return stage;
-        });
+    WindowThread.get(() -> {
+      window.close();
+      stage.close();
+      session.close();
+      return stage;
+    });
   }
 
   @Test
@@ -87,11 +84,10 @@ class MainWindowTest {
     assertThat(WindowThread.get(() -> offers("#example-table"))).isFalse();
     assertThat(WindowThread.get(() -> offers("#start-docker"))).isFalse();
 
-    WindowThread.get(
-        () -> {
-          ((Hyperlink) node("#open-services")).fire();
-          return window;
-        });
+    WindowThread.get(() -> {
+      ((Hyperlink) node("#open-services")).fire();
+      return window;
+    });
     assertThat(WindowThread.get(() -> offers("#start-docker"))).isTrue();
     assertThat(WindowThread.get(() -> node("#start-local").isFocused())).isTrue();
   }
@@ -99,16 +95,15 @@ class MainWindowTest {
   @Test
   void theContentInTheFormerLanguageNoLongerFollowsTheConnection() throws Exception {
     Node former =
-        WindowThread.get(
-            () -> {
-              Node shown = window.layout().node();
-              Language other =
-                  ApplicationSession.language(session.preferences().get()) == Language.GERMAN
-                      ? Language.ENGLISH
-                      : Language.GERMAN;
-              session.preferences().change(now -> now.withLanguage(other));
-              return shown;
-            });
+        WindowThread.get(() -> {
+          Node shown = window.layout().node();
+          Language other =
+              ApplicationSession.language(session.preferences().get()) == Language.GERMAN
+                  ? Language.ENGLISH
+                  : Language.GERMAN;
+          session.preferences().change(now -> now.withLanguage(other));
+          return shown;
+        });
 
     session.connection().start();
     await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
@@ -128,19 +123,17 @@ class MainWindowTest {
   @Test
   void offersOtherClustersWhileTheSelectedOneIsStopped() throws Exception {
     SavedCluster stopped = new SavedCluster(ComposeControl.NAME, "http://127.0.0.1:1", "token");
-    WindowThread.get(
-        () -> {
-          session.preferences().change(now -> now.withClusterInUse(stopped));
-          return stopped;
-        });
+    WindowThread.get(() -> {
+      session.preferences().change(now -> now.withClusterInUse(stopped));
+      return stopped;
+    });
     session.connection().start();
     await().atMost(LIMIT).until(() -> WindowThread.get(() -> offers("#start-docker-again")));
 
-    WindowThread.get(
-        () -> {
-          ((Button) node("#use-this-computer")).fire();
-          return stopped;
-        });
+    WindowThread.get(() -> {
+      ((Button) node("#use-this-computer")).fire();
+      return stopped;
+    });
 
     await().atMost(LIMIT).until(() -> WindowThread.get(() -> node("#open-services") != null));
     assertThat(session.preferences().get().clusters()).containsExactly(stopped);
@@ -151,14 +144,13 @@ class MainWindowTest {
     StyleManager.errorsProperty().clear();
     for (Theme theme : Theme.values()) {
       for (PageName page : PageName.values()) {
-        WindowThread.get(
-            () -> {
-              session.activeTheme().theme().set(theme);
-              window.layout().open(page);
-              stage.getScene().getRoot().applyCss();
-              stage.getScene().getRoot().layout();
-              return page;
-            });
+        WindowThread.get(() -> {
+          session.activeTheme().theme().set(theme);
+          window.layout().open(page);
+          stage.getScene().getRoot().applyCss();
+          stage.getScene().getRoot().layout();
+          return page;
+        });
       }
     }
     assertThat(StyleManager.errorsProperty()).isEmpty();
@@ -166,20 +158,18 @@ class MainWindowTest {
 
   @Test
   void theServicesPageMovesTheFocusToTheStartButtonWhenNoClusterIsFound() throws Exception {
-    WindowThread.get(
-        () -> {
-          window.layout().open(PageName.SERVICES);
-          return window;
-        });
+    WindowThread.get(() -> {
+      window.layout().open(PageName.SERVICES);
+      return window;
+    });
     assertThat(WindowThread.get(() -> node("#cluster-log").isFocused())).isTrue();
 
     session.connection().start();
 
     await()
         .atMost(LIMIT)
-        .until(
-            () ->
-                WindowThread.get(() -> offers("#start-local") && node("#start-local").isFocused()));
+        .until(() ->
+            WindowThread.get(() -> offers("#start-local") && node("#start-local").isFocused()));
   }
 
   @Test
@@ -187,11 +177,10 @@ class MainWindowTest {
     robot.clickOn("#page-settings");
     assertThat(WindowThread.get(() -> window.layout().currentPage())).isEqualTo(PageName.SETTINGS);
 
-    WindowThread.get(
-        () -> {
-          session.preferences().change(settings -> settings.withLanguage(Language.GERMAN));
-          return true;
-        });
+    WindowThread.get(() -> {
+      session.preferences().change(settings -> settings.withLanguage(Language.GERMAN));
+      return true;
+    });
 
     assertThat(WindowThread.get(() -> node("#page-settings").getAccessibleText()))
         .isEqualTo("Einstellungen");
@@ -222,11 +211,10 @@ class MainWindowTest {
   @Test
   void openingAPageByShortcutMovesTheFocusIntoIt() throws Exception {
     boolean inSideBar =
-        WindowThread.get(
-            () -> {
-              press(KeyCode.COMMA);
-              return KeyboardFocus.isWithin(node(".side-bar"));
-            });
+        WindowThread.get(() -> {
+          press(KeyCode.COMMA);
+          return KeyboardFocus.isWithin(node(".side-bar"));
+        });
 
     assertThat(inSideBar).isFalse();
     assertThat(WindowThread.get(() -> stage.getScene().getFocusOwner())).isNotNull();

@@ -39,15 +39,14 @@ class SideBarNotificationsTest {
   @Test
   void aNewerNotificationReplacesOneOnTheSameTopic() throws Exception {
     List<String> shown =
-        WindowThread.get(
-            () -> {
-              SideBarNotifications notifications = notifications();
-              notifications.show(new Notification(Kind.INFO, "runs", "a has ended", "", List.of()));
-              notifications.show(Kind.INFO, "Copied", "");
-              notifications.show(
-                  new Notification(Kind.INFO, "runs", "2 runs have ended", "", List.of()));
-              return topics(notifications);
-            });
+        WindowThread.get(() -> {
+          SideBarNotifications notifications = notifications();
+          notifications.show(new Notification(Kind.INFO, "runs", "a has ended", "", List.of()));
+          notifications.show(Kind.INFO, "Copied", "");
+          notifications.show(
+              new Notification(Kind.INFO, "runs", "2 runs have ended", "", List.of()));
+          return topics(notifications);
+        });
 
     assertThat(shown).containsExactly("Copied", "runs");
   }
@@ -55,13 +54,12 @@ class SideBarNotificationsTest {
   @Test
   void theOldestGivesWay() throws Exception {
     List<String> shown =
-        WindowThread.get(
-            () -> {
-              SideBarNotifications notifications = notifications();
-              List.of("a", "b", "c", "d", "e")
-                  .forEach(title -> notifications.show(Kind.INFO, title, ""));
-              return topics(notifications);
-            });
+        WindowThread.get(() -> {
+          SideBarNotifications notifications = notifications();
+          List.of("a", "b", "c", "d", "e")
+              .forEach(title -> notifications.show(Kind.INFO, title, ""));
+          return topics(notifications);
+        });
 
     assertThat(shown).containsExactly("c", "d", "e");
   }
@@ -69,20 +67,19 @@ class SideBarNotificationsTest {
   @Test
   void takesNoFocusAndReturnsItAfterAClick() throws Exception {
     boolean kept =
-        WindowThread.get(
-            () -> {
-              SideBarNotifications notifications = notifications();
-              TextField typing = new TextField();
-              Scene scene = new Scene(new VBox(typing, notifications));
-              typing.requestFocus();
-              Action undo = new Action("Undo", () -> events.add("undone"));
-              notifications.show(Kind.INFO, "Archived", "", List.of(undo));
-              boolean stillTyping = scene.getFocusOwner() == typing;
-              Button button = (Button) scene.lookup(".small");
-              button.requestFocus();
-              button.fire();
-              return stillTyping;
-            });
+        WindowThread.get(() -> {
+          SideBarNotifications notifications = notifications();
+          TextField typing = new TextField();
+          Scene scene = new Scene(new VBox(typing, notifications));
+          typing.requestFocus();
+          Action undo = new Action("Undo", () -> events.add("undone"));
+          notifications.show(Kind.INFO, "Archived", "", List.of(undo));
+          boolean stillTyping = scene.getFocusOwner() == typing;
+          Button button = (Button) scene.lookup(".small");
+          button.requestFocus();
+          button.fire();
+          return stillTyping;
+        });
 
     assertThat(kept).isTrue();
     assertThat(events).containsExactly("focus returned", "undone");

@@ -41,10 +41,9 @@ class SideBarTest {
   private List<String> textsWith(String... states) throws Exception {
     List<WorkerView> workers =
         Stream.of(states)
-            .map(
-                s ->
-                    new WorkerView(
-                        s, "w", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, null, null))
+            .map(s ->
+                new WorkerView(
+                    s, "w", "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, null, null))
             .toList();
     Health health =
         new Health(Health.State.UP, "master-1", "master", "1", 1, List.of(), null, null);
@@ -60,17 +59,13 @@ class SideBarTest {
               DatasetNames.NONE,
               Instant.EPOCH,
               ClusterSnapshot.HOST));
-      return WindowThread.get(
-          () -> {
-            try (SideBar bar =
-                new SideBar(new FakeWindow().context(connection, folder), new Pane())) {
-              Scene scene = new Scene(new StackPane(bar));
-              scene.getRoot().applyCss();
-              return bar.lookupAll(".label").stream()
-                  .map(label -> ((Label) label).getText())
-                  .toList();
-            }
-          });
+      return WindowThread.get(() -> {
+        try (SideBar bar = new SideBar(new FakeWindow().context(connection, folder), new Pane())) {
+          Scene scene = new Scene(new StackPane(bar));
+          scene.getRoot().applyCss();
+          return bar.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
+        }
+      });
     }
   }
 }

@@ -160,15 +160,14 @@ class WelcomePanelTest {
   }
 
   private List<String> after(Runnable action) throws Exception {
-    return WindowThread.get(
-        () -> {
-          action.run();
-          for (int i = 0; i < 3; i++) {
-            root.applyCss();
-            root.layout();
-          }
-          return root.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
-        });
+    return WindowThread.get(() -> {
+      action.run();
+      for (int i = 0; i < 3; i++) {
+        root.applyCss();
+        root.layout();
+      }
+      return root.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
+    });
   }
 
   private WelcomePanel open(Language language) throws Exception {
@@ -185,19 +184,18 @@ class WelcomePanelTest {
             window,
             new SetClock());
     TrainyardHome home = TrainyardHome.open(folder);
-    return WindowThread.get(
-        () -> {
-          WelcomePanel welcome =
-              new WelcomePanel(
-                  context,
-                  new LocalClusterControl(home, Map.of("TRAINYARD_PORTS", "wrong")),
-                  new ComposeControl(home, Map.of()),
-                  () -> {});
-          root.getChildren().add(welcome);
-          StyleSheets.loadFonts();
-          StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
-          return welcome;
-        });
+    return WindowThread.get(() -> {
+      WelcomePanel welcome =
+          new WelcomePanel(
+              context,
+              new LocalClusterControl(home, Map.of("TRAINYARD_PORTS", "wrong")),
+              new ComposeControl(home, Map.of()),
+              () -> {});
+      root.getChildren().add(welcome);
+      StyleSheets.loadFonts();
+      StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
+      return welcome;
+    });
   }
 
   private final class SetClock extends Clock {

@@ -14,10 +14,9 @@ class SelectionTest {
 
   private void askAbout(String name) {
     start(progress -> name);
-    start(
-        progress -> {
-          throw new IOException(name + " failed");
-        });
+    start(progress -> {
+      throw new IOException(name + " failed");
+    });
   }
 
   private void start(BlockingWork<String> work) {

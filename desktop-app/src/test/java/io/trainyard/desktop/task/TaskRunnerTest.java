@@ -37,10 +37,9 @@ class TaskRunnerTest {
   @Test
   void aTaskEndsBeforeItsOutcomeIsDelivered() {
     start(progress -> "result");
-    start(
-        progress -> {
-          throw new IllegalStateException();
-        });
+    start(progress -> {
+      throw new IllegalStateException();
+    });
 
     executor.doAll();
 

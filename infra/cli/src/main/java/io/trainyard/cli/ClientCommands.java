@@ -80,11 +80,10 @@ public final class ClientCommands {
     commands.add("import", () -> new ImportCommand(context));
     commands.add("token", () -> new TokenCommand(context));
     commands.addToFullList(() -> List.of(new CompletionCommand(context)));
-    commands.addToFullList(
-        () ->
-            ServiceLoader.load(CommandProvider.class).stream()
-                .flatMap(provider -> provider.get().commands(context).stream())
-                .toList());
+    commands.addToFullList(() ->
+        ServiceLoader.load(CommandProvider.class).stream()
+            .flatMap(provider -> provider.get().commands(context).stream())
+            .toList());
   }
 
   /** Lets a command take {@code -5} and {@code -draft} as arguments instead of options. */

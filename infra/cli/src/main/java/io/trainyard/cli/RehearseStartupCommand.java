@@ -116,10 +116,8 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     Path archives =
         installation
             .archives()
-            .orElseThrow(
-                () ->
-                    new LocalClusterException(
-                        "`trainyard rehearse` needs a packaged installation."));
+            .orElseThrow(() ->
+                new LocalClusterException("`trainyard rehearse` needs a packaged installation."));
     Path stage = archives.resolveSibling("rehearsal");
     if (Files.exists(stage)) {
       // An interrupted rehearsal left its cluster running in the background.
@@ -135,7 +133,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
    */
   private int startAndStop(Path stage) throws IOException, InterruptedException {
     int shown = startAndStop(stage, ClusterKind.EMBEDDED, window);
-    var unused = startAndStop(stage, ClusterKind.BOX, false);
+    var _ = startAndStop(stage, ClusterKind.BOX, false);
     return shown;
   }
 
@@ -239,6 +237,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     /** The flags are those of the script {@code trainyard}. */
     private static ProcessBuilder java(String... arguments) {
       List<String> command = new ArrayList<>(List.of(CurrentJava.path().toString()));
+      command.addAll(CurrentJava.FLAGS);
       command.addAll(List.of("-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
       command.addAll(List.of("-cp", System.getProperty("java.class.path")));
       command.addAll(List.of(arguments));

@@ -10,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,29 +74,6 @@ class ClassArchivesIT {
             new String(archive, ISO_8859_1)
                 .contains("io/trainyard/cli/train/SubmitAndFollow$Progress"))
         .isTrue();
-  }
-
-  @Test
-  void java25DoesNotComplainAboutTheArchiveOfJava17() throws IOException {
-    Optional<Path> java25;
-    try (Stream<Path> installed =
-        Files.list(Path.of(System.getProperty("java.home")).getParent())) {
-      java25 =
-          installed
-              .filter(folder -> folder.getFileName().toString().matches("[\\w.-]*-25\\b[\\w.-]*"))
-              .map(folder -> folder.resolve("bin/java"))
-              .filter(Files::isExecutable)
-              .findFirst();
-    }
-    assumeTrue(java25.isPresent(), "skipped: Java 25 is not installed beside this Java");
-
-    ShellCommand.Result version =
-        cluster.shell(
-            "TRAINYARD_JAVA='%s' target/trainyard/bin/trainyard --version"
-                .formatted(java25.orElseThrow()));
-
-    assertThat(version.out()).contains("Java 25");
-    assertThat(version.err()).doesNotContainIgnoringCase("archive");
   }
 
   @ParameterizedTest

@@ -17,12 +17,11 @@ public final class ClusterOrder implements ClassOrderer {
   public static final int LAST = Integer.MAX_VALUE;
 
   private static final Comparator<ClassDescriptor> BY_CLUSTER =
-      Comparator.comparing(
-          test ->
-              test.findAnnotation(OwnCluster.class)
-                  .map(OwnCluster::value)
-                  .map(name -> "own " + name)
-                  .orElse(""));
+      Comparator.comparing(test ->
+          test.findAnnotation(OwnCluster.class)
+              .map(OwnCluster::value)
+              .map(name -> "own " + name)
+              .orElse(""));
 
   @Override
   public void orderClasses(ClassOrdererContext context) {

@@ -36,9 +36,8 @@ class FoldsIT {
     cluster.pause(run);
     cluster.succeed("resume", run);
     await()
-        .until(
-            () ->
-                cluster.getJson("/api/v1/runs/" + run).at("/progress/workers/speeds").size() == 2);
+        .until(() ->
+            cluster.getJson("/api/v1/runs/" + run).at("/progress/workers/speeds").size() == 2);
     int epochs = cluster.pauseNearItsEnd(run);
     cluster.succeed("resume", run);
     JsonNode paused = cluster.awaitSuccess(run);

@@ -66,11 +66,10 @@ class FullClusterIT {
       await().atMost(RECOVERY_TIMEOUT).until(() -> worker(outage).pid() != killed.pid());
       await()
           .atMost(RECOVERY_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(countLogLines("worker-2", "reads 32 of 64"))
-                      .as(() -> "assignments in this log:\n" + log("worker-2"))
-                      .isEqualTo(assignments + 1));
+          .untilAsserted(() ->
+              assertThat(countLogLines("worker-2", "reads 32 of 64"))
+                  .as(() -> "assignments in this log:\n" + log("worker-2"))
+                  .isEqualTo(assignments + 1));
     }
 
     await().atMost(RECOVERY_TIMEOUT).until(() -> partitionsOf("worker-2").equals(second));

@@ -35,13 +35,9 @@ public enum Guide {
   public List<Step> steps() {
     return STEP.matcher(text())
         .results()
-        .map(
-            row ->
-                new Step(
-                    row.group(1),
-                    row.group(2),
-                    row.group(3),
-                    row.group(4) == null ? "" : row.group(4)))
+        .map(row ->
+            new Step(
+                row.group(1), row.group(2), row.group(3), row.group(4) == null ? "" : row.group(4)))
         .toList();
   }
 

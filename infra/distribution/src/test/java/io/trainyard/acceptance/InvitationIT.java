@@ -167,12 +167,11 @@ class InvitationIT {
         CompletableFuture.supplyAsync(() -> carol.run("logs", run, "--follow"));
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                host.get("/metrics")
-                    .body()
-                    .lines()
-                    .anyMatch(line -> line.matches("trainyard_http_streams\\S* [1-9].*")));
+        .until(() ->
+            host.get("/metrics")
+                .body()
+                .lines()
+                .anyMatch(line -> line.matches("trainyard_http_streams\\S* [1-9].*")));
 
     host.succeed("people", "remove", "carol");
 

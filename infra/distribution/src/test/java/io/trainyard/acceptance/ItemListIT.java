@@ -34,11 +34,9 @@ class ItemListIT {
   static void train(@TempDir Path folder) throws IOException {
     String rows =
         IntStream.range(0, ROWS)
-            .mapToObj(
-                i ->
-                    "Ü-%d,%d.5,%s\n"
-                        .formatted(
-                            i, i % 2 * 1000 + i, i % 2 == 0 && i % 100 != 50 ? "small" : "big"))
+            .mapToObj(i ->
+                "Ü-%d,%d.5,%s\n"
+                    .formatted(i, i % 2 * 1000 + i, i % 2 == 0 && i % 100 != 50 ? "small" : "big"))
             .collect(Collectors.joining("", "name,size,kind\n", ""));
     Path table = Files.writeString(folder.resolve(DATASET + ".csv"), rows);
     ShellCommand.Result trained =
@@ -87,19 +85,18 @@ class ItemListIT {
 
     assertThat(assessment.confusion())
         .anyMatch(cell -> cell.count() > 100)
-        .allSatisfy(
-            cell -> {
-              ItemFilter filter =
-                  new ItemFilter(
-                      assessment.classes().get(cell.actual()).name(),
-                      null,
-                      MODEL,
-                      assessment.classes().get(cell.predicted()).name(),
-                      null);
-              assertThat(CLIENT.datasets().listLabels(DATASET, filter, 0, ROWS).items())
-                  .hasSize(cell.count())
-                  .allMatch(item -> item.item().label().equals(filter.label()));
-            });
+        .allSatisfy(cell -> {
+          ItemFilter filter =
+              new ItemFilter(
+                  assessment.classes().get(cell.actual()).name(),
+                  null,
+                  MODEL,
+                  assessment.classes().get(cell.predicted()).name(),
+                  null);
+          assertThat(CLIENT.datasets().listLabels(DATASET, filter, 0, ROWS).items())
+              .hasSize(cell.count())
+              .allMatch(item -> item.item().label().equals(filter.label()));
+        });
   }
 
   @Test
@@ -115,10 +112,8 @@ class ItemListIT {
     Random random = new Random(1);
     String rows =
         IntStream.range(0, 100)
-            .mapToObj(
-                i ->
-                    "%d.5,%d\n"
-                        .formatted(i * 37 % 100, 1000 * (i * 37 % 100) + random.nextInt(9000)))
+            .mapToObj(i ->
+                "%d.5,%d\n".formatted(i * 37 % 100, 1000 * (i * 37 % 100) + random.nextInt(9000)))
             .collect(Collectors.joining("", "size,price\n", ""));
     Path table = Files.writeString(folder.resolve("listed-prices.csv"), rows);
     CLUSTER.succeed("train", table.toString(), "--label", "price", "--name", "priced", "--yes");

@@ -108,9 +108,8 @@ class MoveIT {
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(20))
         .ignoreExceptions()
-        .until(
-            () ->
-                up.isDone() || home.status().move().filter(move -> move.percent() > 0).isPresent());
+        .until(() ->
+            up.isDone() || home.status().move().filter(move -> move.percent() > 0).isPresent());
     assertThat(up).as("the command ended early: %s", up.getNow(null)).isNotDone();
     ProcessHandle supervisor = ProcessHandle.of(home.status().supervisorPid()).orElseThrow();
     List<ProcessHandle> children = supervisor.descendants().toList();

@@ -138,10 +138,9 @@ class OperatorRecipesIT {
         .isEqualTo(401);
     assertThat(cluster.get("/api/v1/datasets").body()).contains(DATASET);
     await()
-        .untilAsserted(
-            () -> {
-              JsonNode health = cluster.getJson("/health");
-              assertThat(health.path("status").asText()).as(health.toString()).isEqualTo("UP");
-            });
+        .untilAsserted(() -> {
+          JsonNode health = cluster.getJson("/health");
+          assertThat(health.path("status").asText()).as(health.toString()).isEqualTo("UP");
+        });
   }
 }

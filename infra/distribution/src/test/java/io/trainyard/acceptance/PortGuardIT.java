@@ -72,10 +72,8 @@ class PortGuardIT {
       before.stream().filter(PortGuardIT::isGuarded).forEach(PortGuardIT::kill);
       await()
           .atMost(RESTART_TIMEOUT)
-          .until(
-              () ->
-                  services().stream()
-                      .allMatch(s -> s.isUp() && (s.restarts() > 0 || !isGuarded(s))));
+          .until(() ->
+              services().stream().allMatch(s -> s.isUp() && (s.restarts() > 0 || !isGuarded(s))));
       assertThat(taker.lines("taken")).isEmpty();
     }
   }
@@ -91,10 +89,8 @@ class PortGuardIT {
     URI worker = URI.create(cluster().services(ServiceKind.WORKER).get(0));
     try (ServerSocket other = new ServerSocket()) {
       other.setOption(StandardSocketOptions.SO_REUSEPORT, true);
-      assertThatThrownBy(
-              () ->
-                  other.bind(
-                      new InetSocketAddress(InetAddress.getLoopbackAddress(), worker.getPort())))
+      assertThatThrownBy(() ->
+              other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), worker.getPort())))
           .isInstanceOf(BindException.class);
     }
   }
@@ -108,13 +104,12 @@ class PortGuardIT {
       // Redis can be back before the other user's program has tried again.
       await()
           .atMost(RESTART_TIMEOUT)
-          .until(
-              () -> {
-                services().stream()
-                    .filter(s -> s.name().equals("redis") && s.isUp())
-                    .forEach(PortGuardIT::kill);
-                return !taker.lines("taken").isEmpty();
-              });
+          .until(() -> {
+            services().stream()
+                .filter(s -> s.name().equals("redis") && s.isUp())
+                .forEach(PortGuardIT::kill);
+            return !taker.lines("taken").isEmpty();
+          });
       taker.awaitLines("connection", 10);
       assertThat(taker.lines("received")).isEmpty();
     }

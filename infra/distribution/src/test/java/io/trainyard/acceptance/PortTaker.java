@@ -26,7 +26,7 @@ final class PortTaker {
       InetSocketAddress address =
           new InetSocketAddress(
               port.substring(0, colon), Integer.parseInt(port.substring(colon + 1)));
-      var unused =
+      var _ =
           threads.scheduleWithFixedDelay(() -> take(port, address), 0, 50, TimeUnit.MILLISECONDS);
     }
     System.out.println("ready");

@@ -77,11 +77,10 @@ class QueuedScriptIT extends QueuedScriptFixture {
     ShellCommand.Result again = here("retry", "last");
 
     assertThat(List.of(first, again))
-        .allSatisfy(
-            run -> {
-              assertThat(run.out()).contains("owner\n", "yek-ym eulav-ym");
-              assertThat(run.err()).contains("*** ***");
-            });
+        .allSatisfy(run -> {
+          assertThat(run.out()).contains("owner\n", "yek-ym eulav-ym");
+          assertThat(run.err()).contains("*** ***");
+        });
     assertThat(first.out()).contains("the owner's note");
     assertThat(cluster.trainyard("scripts", "allow", "host", "--yes", "--read", home).err())
         .contains("keeps its keys");

@@ -92,13 +92,12 @@ record RecordedAnswer(
       withTodaysNames(then)
           .propertyStream()
           .filter(field -> !MAY_DIFFER.contains(field.getKey()))
-          .forEach(
-              field ->
-                  compare(
-                      at + "/" + field.getKey(),
-                      field.getValue(),
-                      now.path(field.getKey()),
-                      differences));
+          .forEach(field ->
+              compare(
+                  at + "/" + field.getKey(),
+                  field.getValue(),
+                  now.path(field.getKey()),
+                  differences));
     } else if (at.endsWith("/verdict") && then.asText().startsWith("With a threshold")) {
       // It now begins with how the model answers without one. The figures are compared in the
       // estimate.
@@ -134,10 +133,8 @@ record RecordedAnswer(
   private static JsonNode withTodaysNames(JsonNode recorded) {
     ObjectNode fields = recorded.deepCopy();
     Map.of("newerOptimizer", "optimizer", "newerSchedule", "schedule")
-        .forEach(
-            (old, name) ->
-                Optional.ofNullable(fields.remove(old))
-                    .ifPresent(value -> fields.set(name, value)));
+        .forEach((old, name) ->
+            Optional.ofNullable(fields.remove(old)).ifPresent(value -> fields.set(name, value)));
     fields.remove(List.of("outputDropout", "scaledRounds"));
     return fields;
   }

@@ -57,14 +57,13 @@ enum RecordingFiles {
       return this == ROWS ? label + "," + row + "\n" : row + ":" + label + "\n";
     }
     return IntStream.range(0, STEPS)
-        .mapToObj(
-            step ->
-                (this == LONG ? recording + "," + step : recording * STEPS + step)
-                    + ","
-                    + values.get(step)
-                    + ","
-                    + label
-                    + "\n")
+        .mapToObj(step ->
+            (this == LONG ? recording + "," + step : recording * STEPS + step)
+                + ","
+                + values.get(step)
+                + ","
+                + label
+                + "\n")
         .collect(Collectors.joining());
   }
 
@@ -72,10 +71,8 @@ enum RecordingFiles {
     double phase = random.nextDouble(2 * Math.PI);
     double speed = label.equals("slow") ? 0.2 : 1.1;
     return IntStream.range(0, STEPS)
-        .mapToObj(
-            step ->
-                Float.toString(
-                    (float) (Math.sin(phase + speed * step) + 0.1 * random.nextGaussian())))
+        .mapToObj(step ->
+            Float.toString((float) (Math.sin(phase + speed * step) + 0.1 * random.nextGaussian())))
         .toList();
   }
 }

@@ -72,12 +72,11 @@ class RunControlIT {
   @Test
   void bothWorkersTrainAtTheSameTime() {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(cluster.getJson("/api/v1/workers").path("workers"))
-                    .filteredOn(worker -> worker.at("/run/phase").asText().equals("TRAINING"))
-                    .extracting(worker -> worker.at("/run/runId").asText())
-                    .containsExactlyInAnyOrderElementsOf(active));
+        .untilAsserted(() ->
+            assertThat(cluster.getJson("/api/v1/workers").path("workers"))
+                .filteredOn(worker -> worker.at("/run/phase").asText().equals("TRAINING"))
+                .extracting(worker -> worker.at("/run/runId").asText())
+                .containsExactlyInAnyOrderElementsOf(active));
   }
 
   @Test
@@ -194,11 +193,10 @@ class RunControlIT {
     assertThat(run(run).at("/attempts/0/outcome").asText()).isEqualTo("HANDED_OVER");
     assertThat(run(run).path("losses").asInt()).isZero();
     await()
-        .untilAsserted(
-            () ->
-                assertThat(cluster.trainyard("worker", "list").out())
-                    .contains("worker-1", "worker-2")
-                    .doesNotContain("worker-3"));
+        .untilAsserted(() ->
+            assertThat(cluster.trainyard("worker", "list").out())
+                .contains("worker-1", "worker-2")
+                .doesNotContain("worker-3"));
     assertThat(cluster.trainyard("worker", "remove", "worker-3").err()).contains("no such worker");
   }
 

@@ -124,14 +124,13 @@ class ServingIT {
             await()
                 .atMost(PATIENCE)
                 .pollInSameThread()
-                .until(
-                    () -> {
-                      List<WorkerView> workers = owner.cluster().workers().workers();
-                      assertThat(workers).allMatch(WorkerView::isUp);
-                      heartbeats.add(workers.get(0).lastSeen());
-                      assertThat(owner.models().predict(LABEL, ROW).classes()).hasSize(2);
-                      return heartbeats.size() > 4 && outcomes.contains("answered");
-                    }));
+                .until(() -> {
+                  List<WorkerView> workers = owner.cluster().workers().workers();
+                  assertThat(workers).allMatch(WorkerView::isUp);
+                  heartbeats.add(workers.get(0).lastSeen());
+                  assertThat(owner.models().predict(LABEL, ROW).classes()).hasSize(2);
+                  return heartbeats.size() > 4 && outcomes.contains("answered");
+                }));
 
     assertThat(outcomes).containsExactlyInAnyOrder("answered", "BUSY");
   }

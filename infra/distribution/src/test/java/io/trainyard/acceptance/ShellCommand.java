@@ -28,7 +28,7 @@ public final class ShellCommand {
     /** The last line of JSON lines. */
     public JsonNode lastJson() {
       List<String> lines = out.lines().toList();
-      return parseJson(lines.get(lines.size() - 1));
+      return parseJson(lines.getLast());
     }
   }
 
@@ -62,13 +62,12 @@ public final class ShellCommand {
   }
 
   private static CompletableFuture<String> read(InputStream stream) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 }

@@ -105,11 +105,10 @@ class TeamIT {
 
         assertThat(answer.statusCode())
             .as("%s by %s: %s", route, callers.get(rank).name(), answer.body())
-            .matches(
-                status ->
-                    usesUp
-                        ? status < 300
-                        : allowed ? status != 401 && status != 403 && status < 500 : status == 403);
+            .matches(status ->
+                usesUp
+                    ? status < 300
+                    : allowed ? status != 401 && status != 403 && status < 500 : status == 403);
       }
     }
     assertThat(owner.client().models().find("first").runId()).isEqualTo(things.run());
@@ -183,13 +182,12 @@ class TeamIT {
         .containsExactly("fruits", "alice:fruits", "bob:fruits");
     List<String> runs =
         all.stream()
-            .map(
-                person ->
-                    person
-                        .client()
-                        .runs()
-                        .submit(ModelType.MLP, TeamMember.task("fruits", "baseline"), "homework")
-                        .runId())
+            .map(person ->
+                person
+                    .client()
+                    .runs()
+                    .submit(ModelType.MLP, TeamMember.task("fruits", "baseline"), "homework")
+                    .runId())
             .toList();
     runs.forEach(cluster::awaitSuccess);
     bob.client().models().label("baseline", "baseline");
@@ -225,9 +223,8 @@ class TeamIT {
     alice.client().datasets().remove("fruits");
 
     assertThat(List.of(host, bob))
-        .allSatisfy(
-            person ->
-                assertThat(person.client().datasets().samples("fruits").samples()).isNotEmpty());
+        .allSatisfy(person ->
+            assertThat(person.client().datasets().samples("fruits").samples()).isNotEmpty());
     assertThat(cluster.send(bob.request("GET", "/api/v1/models/baseline/content")).statusCode())
         .isEqualTo(200);
     assertThat(alice.client().runs().vary(runs.get(2), CloneRequest.SAME).submittedBy())

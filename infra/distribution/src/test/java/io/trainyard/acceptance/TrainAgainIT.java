@@ -131,13 +131,12 @@ class TrainAgainIT {
     Stream<String> rows =
         random
             .doubles(400)
-            .mapToObj(
-                x ->
-                    x
-                        + ","
-                        + random.nextDouble()
-                        + ","
-                        + (random.nextDouble() < 0.2 + 0.6 * x ? "left" : "stayed"));
+            .mapToObj(x ->
+                x
+                    + ","
+                    + random.nextDouble()
+                    + ","
+                    + (random.nextDouble() < 0.2 + 0.6 * x ? "left" : "stayed"));
     Path file =
         Files.write(
             folder.resolve("own-answers.csv"),
@@ -145,15 +144,14 @@ class TrainAgainIT {
     RunView first = train(file);
     List<Correction> accepted =
         client.models().assessment(first.runId(), 50, 0).mistakes().items().stream()
-            .map(
-                item ->
-                    new Correction(
-                        item.place().split(),
-                        item.place().index(),
-                        null,
-                        null,
-                        Correction.LABEL,
-                        item.predicted()))
+            .map(item ->
+                new Correction(
+                    item.place().split(),
+                    item.place().index(),
+                    null,
+                    null,
+                    Correction.LABEL,
+                    item.predicted()))
             .toList();
     VersionRequest request = new VersionRequest(accepted, null, null, null, null);
     client.datasets().addVersion("own-answers@1", request, List.of(), TransferProgress.NONE);

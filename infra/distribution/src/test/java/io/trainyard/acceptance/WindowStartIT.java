@@ -21,7 +21,7 @@ class WindowStartIT {
 
   /** The window is drawn into memory, and closes after it has shown each page. */
   private static final String UNATTENDED =
-      "-Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw"
+      "-Dglass.platform=Headless -Dprism.order=sw"
           + " -Djava.awt.headless=true -Dtrainyard.rehearsal=true";
 
   @TempDir static Path folder;

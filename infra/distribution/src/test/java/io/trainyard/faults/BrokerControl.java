@@ -23,11 +23,10 @@ final class BrokerControl {
     await("all partitions are replicated")
         .atMost(FaultTestCluster.TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              KafkaStatus kafka = cluster.client().cluster().kafkaStatus();
-              return kafka.status() == Health.State.UP && kafka.underReplicatedPartitions() == 0;
-            });
+        .until(() -> {
+          KafkaStatus kafka = cluster.client().cluster().kafkaStatus();
+          return kafka.status() == Health.State.UP && kafka.underReplicatedPartitions() == 0;
+        });
   }
 
   /**

@@ -109,17 +109,16 @@ class ClocksIT extends FaultTest {
         await("a run has the shifted time")
             .atMost(FaultTestCluster.TIMEOUT)
             .pollInSameThread()
-            .until(
-                () -> {
-                  awaitLeadership(admin, broker);
-                  String run = completeRun();
-                  runs.add(run);
-                  return cluster
-                      .runs()
-                      .find(run)
-                      .since()
-                      .isAfter(Instant.now().plus(SHIFT.dividedBy(2)));
-                });
+            .until(() -> {
+              awaitLeadership(admin, broker);
+              String run = completeRun();
+              runs.add(run);
+              return cluster
+                  .runs()
+                  .find(run)
+                  .since()
+                  .isAfter(Instant.now().plus(SHIFT.dividedBy(2)));
+            });
         return runs;
       } finally {
         ClusterProcesses.kill(process.toHandle());
@@ -146,11 +145,10 @@ class ClocksIT extends FaultTest {
     await(broker + " leads the journal")
         .atMost(FaultTestCluster.TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              admin.electLeaders(ElectionType.PREFERRED, Set.of(journal)).partitions().get();
-              return leads(admin, broker);
-            });
+        .until(() -> {
+          admin.electLeaders(ElectionType.PREFERRED, Set.of(journal)).partitions().get();
+          return leads(admin, broker);
+        });
   }
 
   private static boolean leads(Admin admin, String broker)

@@ -127,11 +127,10 @@ final class ClusterInvariants {
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(INTERVAL)
-        .untilAsserted(
-            () -> {
-              usage.update(cluster);
-              usage.checkAgainst(cluster.baseLine());
-            });
+        .untilAsserted(() -> {
+          usage.update(cluster);
+          usage.checkAgainst(cluster.baseLine());
+        });
     assertThat(cluster.client().runs().list(RunQuery.all(500)).runs())
         .as("I7: every run has ended or is paused")
         .allMatch(run -> run.state().isTerminal() || run.state() == RunState.PAUSED);

@@ -55,10 +55,8 @@ abstract class FaultTest {
     await()
         .atMost(FaultTestCluster.TIMEOUT)
         .ignoreExceptionsInstanceOf(TrainyardException.class)
-        .until(
-            () ->
-                cluster.runs().find(run).state().isTerminal()
-                    || cluster.runs().cancel(run) != null);
+        .until(() ->
+            cluster.runs().find(run).state().isTerminal() || cluster.runs().cancel(run) != null);
     cluster.awaitEnd(run);
   }
 

@@ -349,14 +349,13 @@ final class FaultTestCluster implements ObservedCluster {
     await("all slots are free")
         .atMost(TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              List<WorkerView> up = workersUp();
-              return up.stream()
-                      .map(WorkerView::workerId)
-                      .toList()
-                      .equals(clusterProcesses.namesStartingWith("worker-"))
-                  && up.stream().allMatch(worker -> worker.freeSlots() == worker.slots());
-            });
+        .until(() -> {
+          List<WorkerView> up = workersUp();
+          return up.stream()
+                  .map(WorkerView::workerId)
+                  .toList()
+                  .equals(clusterProcesses.namesStartingWith("worker-"))
+              && up.stream().allMatch(worker -> worker.freeSlots() == worker.slots());
+        });
   }
 }

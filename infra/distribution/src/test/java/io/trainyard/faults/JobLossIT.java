@@ -125,9 +125,8 @@ class JobLossIT extends FaultTest {
   private String submitToOwner(TaskRequest task) {
     await("both workers are free")
         .atMost(FaultTestCluster.TIMEOUT)
-        .until(
-            () ->
-                cluster.workersUp().stream().filter(worker -> worker.freeSlots() > 0).count() == 2);
+        .until(() ->
+            cluster.workersUp().stream().filter(worker -> worker.freeSlots() > 0).count() == 2);
     return submit(task);
   }
 

@@ -39,7 +39,7 @@ final class JournalObserver implements AutoCloseable {
     this.journal = new LogJournal(log);
     journal.listen(this::onApplied);
     // registry() waits until the events are applied.
-    var unused = journal.start();
+    var _ = journal.start();
   }
 
   private void onApplied(JournalEntry entry, EventDecision decision, RunRegistry registry) {

@@ -127,7 +127,7 @@ final class LogStreamReader implements AutoCloseable {
       if (lines.get() % LINES_PER_MAXIMUM == 0) {
         slowest.add(0);
       }
-      slowest.set(slowest.size() - 1, (int) Math.max(slowest.get(slowest.size() - 1), millis));
+      slowest.set(slowest.size() - 1, (int) Math.max(slowest.getLast(), millis));
       lines.incrementAndGet();
     }
   }

@@ -60,18 +60,17 @@ class MasterLossIT extends FaultTest {
   private void assertHistorySurvived(LoadHistory.Sample earlier, Instant killed) {
     await()
         .atMost(FaultTestCluster.TIMEOUT)
-        .untilAsserted(
-            () -> {
-              LoadHistory load = load();
-              LoadHistory.Period period = Objects.requireNonNull(load.period());
-              assertThat(load.samples()).contains(earlier);
-              assertThat(period.gaps()).anyMatch(gap -> gap.to().isAfter(killed));
-              assertThat(period.events())
-                  .filteredOn(
-                      event -> event.subject().equals("master-1") && event.since().isAfter(killed))
-                  .singleElement()
-                  .matches(event -> !event.isAlert());
-            });
+        .untilAsserted(() -> {
+          LoadHistory load = load();
+          LoadHistory.Period period = Objects.requireNonNull(load.period());
+          assertThat(load.samples()).contains(earlier);
+          assertThat(period.gaps()).anyMatch(gap -> gap.to().isAfter(killed));
+          assertThat(period.events())
+              .filteredOn(
+                  event -> event.subject().equals("master-1") && event.since().isAfter(killed))
+              .singleElement()
+              .matches(event -> !event.isAlert());
+        });
   }
 
   private LoadHistory load() {

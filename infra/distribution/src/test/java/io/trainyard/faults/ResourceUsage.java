@@ -79,16 +79,15 @@ final class ResourceUsage {
 
   /** I8: no node uses more than its base line and the margin. */
   void checkAgainst(ResourceUsage baseLine) {
-    nodes.forEach(
-        (node, now) -> {
-          Usage before = Objects.requireNonNull(baseLine.nodes.get(node), node);
-          assertThat(now.threads())
-              .as("I8: threads of %s; base line: %s", node, before)
-              .isLessThanOrEqualTo(before.threads() + THREAD_MARGIN);
-          assertThat(now.heap())
-              .as("I8: heap bytes of %s; base line: %s", node, before)
-              .isLessThanOrEqualTo(before.heap() + HEAP_MARGIN);
-        });
+    nodes.forEach((node, now) -> {
+      Usage before = Objects.requireNonNull(baseLine.nodes.get(node), node);
+      assertThat(now.threads())
+          .as("I8: threads of %s; base line: %s", node, before)
+          .isLessThanOrEqualTo(before.threads() + THREAD_MARGIN);
+      assertThat(now.heap())
+          .as("I8: heap bytes of %s; base line: %s", node, before)
+          .isLessThanOrEqualTo(before.heap() + HEAP_MARGIN);
+    });
   }
 
   @Override

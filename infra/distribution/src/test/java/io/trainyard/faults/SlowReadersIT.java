@@ -58,9 +58,8 @@ class SlowReadersIT extends FaultTest {
       write();
       await()
           .atMost(FaultTestCluster.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(readers).extracting(LogStreamReader::lines).allMatch(n -> n >= LINES));
+          .untilAsserted(() ->
+              assertThat(readers).extracting(LogStreamReader::lines).allMatch(n -> n >= LINES));
       measurement.print("all readers have all lines after, ms", millis(moment));
       List<Metric.Epoch> loaded = cluster.epochs(run);
       double ratio = FaultMeasurement.median(loaded.subList(before, loaded.size())) / epochBefore;
@@ -111,7 +110,7 @@ class SlowReadersIT extends FaultTest {
         new KafkaClients(bootstrap, "writer", cluster.cluster().login().kafkaClient());
     try (KafkaLog log = KafkaLog.open(clients, Optional.empty(), Duration.ofMinutes(1));
         TelemetrySender telemetry = new TelemetrySender(log, new SimpleMeterRegistry())) {
-      var unused =
+      var _ =
           timer.scheduleAtFixedRate(
               () -> {
                 for (int i = 0; i < LINES_PER_BURST && written.get() < LINES; i++) {

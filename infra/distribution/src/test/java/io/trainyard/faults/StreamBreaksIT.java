@@ -85,7 +85,7 @@ class StreamBreaksIT extends FaultTest {
   }
 
   private static String lastId(List<Event> events) {
-    return events.isEmpty() ? "" : events.get(events.size() - 1).id();
+    return events.isEmpty() ? "" : events.getLast().id();
   }
 
   private HttpResponse<Stream<String>> open(String run, String lastId) {

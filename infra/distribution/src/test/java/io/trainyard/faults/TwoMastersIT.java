@@ -60,13 +60,12 @@ class TwoMastersIT extends FaultTest {
   /** Sends each submission to both masters with the same key; both must return the same run. */
   private List<String> submitToBoth(UnsupervisedNode second, String name) {
     return keys(name)
-        .map(
-            key -> {
-              String run = submit(FaultTasks.brief(), key);
-              String same = submitTo(second, key);
-              assertThat(same).isEqualTo(run);
-              return run;
-            })
+        .map(key -> {
+          String run = submit(FaultTasks.brief(), key);
+          String same = submitTo(second, key);
+          assertThat(same).isEqualTo(run);
+          return run;
+        })
         .toList();
   }
 

@@ -163,9 +163,8 @@ final class UnsupervisedNode implements AutoCloseable {
     await(name + " is no longer UP for the master")
         .atMost(FaultTestCluster.TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () ->
-                cluster.client().cluster().workers().workers().stream()
-                    .noneMatch(worker -> worker.workerId().equals(name) && worker.isUp()));
+        .until(() ->
+            cluster.client().cluster().workers().workers().stream()
+                .noneMatch(worker -> worker.workerId().equals(name) && worker.isUp()));
   }
 }

@@ -84,20 +84,19 @@ class ArchitectureTest {
 
   @ArchTest
   static void eachModuleUsesOnlyThoseThatItMay(JavaClasses all) {
-    MAY_USE.forEach(
-        (module, others) -> {
-          String[] allowed =
-              Stream.concat(Stream.of(module, "contract", "system"), others.stream())
-                  .map(name -> "io.trainyard." + name + "..")
-                  .toArray(String[]::new);
-          classes()
-              .that()
-              .resideInAPackage(allowed[0])
-              .should()
-              .onlyDependOnClassesThat(
-                  resideOutsideOfPackage("io.trainyard..").or(resideInAnyPackage(allowed)))
-              .check(all);
-        });
+    MAY_USE.forEach((module, others) -> {
+      String[] allowed =
+          Stream.concat(Stream.of(module, "contract", "system"), others.stream())
+              .map(name -> "io.trainyard." + name + "..")
+              .toArray(String[]::new);
+      classes()
+          .that()
+          .resideInAPackage(allowed[0])
+          .should()
+          .onlyDependOnClassesThat(
+              resideOutsideOfPackage("io.trainyard..").or(resideInAnyPackage(allowed)))
+          .check(all);
+    });
   }
 
   @ArchTest
@@ -174,11 +173,10 @@ class ArchitectureTest {
     assertThat(
             all.stream()
                 .filter(resideOutsideOfPackage(EXTENSIONS))
-                .filter(
-                    type ->
-                        type.getDirectDependenciesFromSelf().stream()
-                            .map(Dependency::getTargetClass)
-                            .anyMatch(resideInAnyPackage(EXTENSIONS)))
+                .filter(type ->
+                    type.getDirectDependenciesFromSelf().stream()
+                        .map(Dependency::getTargetClass)
+                        .anyMatch(resideInAnyPackage(EXTENSIONS)))
                 .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")))
         .containsOnly(
             "AttemptTrees",

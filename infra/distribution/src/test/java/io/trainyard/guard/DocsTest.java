@@ -76,10 +76,9 @@ class DocsTest {
     for (Path page : pages()) {
       assertThat(matches(page, LINKED_HEADING))
           .as(page.toString())
-          .allMatch(
-              link ->
-                  anchors(link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)))
-                      .contains(link.group(2)));
+          .allMatch(link ->
+              anchors(link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)))
+                  .contains(link.group(2)));
     }
   }
 
@@ -161,9 +160,8 @@ class DocsTest {
 
     Set<String> documented =
         matches(ROOT.resolve("docs/reference/rest-api.md"), ERROR_ROW)
-            .flatMap(
-                row ->
-                    CODE.matcher(row.group(2)).results().map(c -> row.group(1) + " " + c.group()))
+            .flatMap(row ->
+                CODE.matcher(row.group(2)).results().map(c -> row.group(1) + " " + c.group()))
             .collect(Collectors.toSet());
 
     assertThat(documented).isEqualTo(codes);

@@ -63,7 +63,7 @@ final class KindRule {
         Stream.concat(
             type.getInstanceofChecks().stream().map(InstanceofCheck::getRawType),
             type.getReferencedClassObjects().stream().map(ReferencedClassObject::getRawType));
-    return (!type.isInterface() && type.isAssignableTo(Preparation.Cases.class))
+    return switchesOverKinds(type)
         || tested.anyMatch(other -> !other.equals(type) && isKind(other))
         || type.getFieldAccessesFromSelf().stream().anyMatch(KindRule::picksAKind);
   }
@@ -77,9 +77,20 @@ final class KindRule {
 
   /** The compiler copies constant strings into the class file, where ArchUnit does not see them. */
   private static boolean spellsAKind(JavaClass type) {
+    return Stream.of(DatasetKind.values()).map(DatasetKind::key).anyMatch(bytesOf(type)::contains);
+  }
+
+  /** ArchUnit does not see the cases of a switch over types either. */
+  private static boolean switchesOverKinds(JavaClass type) {
+    String bytes = bytesOf(type);
+    return bytes.contains("typeSwitch")
+        && Stream.of(Preparation.class.getPermittedSubclasses())
+            .anyMatch(kind -> bytes.contains(kind.getSimpleName()));
+  }
+
+  private static String bytesOf(JavaClass type) {
     try (InputStream file = type.getSource().orElseThrow().getUri().toURL().openStream()) {
-      String bytes = new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
-      return Stream.of(DatasetKind.values()).map(DatasetKind::key).anyMatch(bytes::contains);
+      return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

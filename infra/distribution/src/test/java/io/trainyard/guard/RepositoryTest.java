@@ -127,9 +127,8 @@ class RepositoryTest {
               .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
       assertThat(sizes)
           .isNotEmpty()
-          .allSatisfy(
-              (folder, size) ->
-                  assertThat(size).as(folder.toString()).isLessThanOrEqualTo(MAX_FILES));
+          .allSatisfy((folder, size) ->
+              assertThat(size).as(folder.toString()).isLessThanOrEqualTo(MAX_FILES));
     }
   }
 }

@@ -61,12 +61,11 @@ final class ScriptApi {
     spec.options().stream()
         .filter(option -> !option.hidden())
         .filter(option -> spec.parent() == null || !(option.usageHelp() || option.versionHelp()))
-        .forEach(
-            option -> {
-              String value = option.arity().max() > 0 ? "=" : "";
-              Stream.of(option.names())
-                  .forEach(flag -> lines.add("option " + name + " " + flag + value));
-            });
+        .forEach(option -> {
+          String value = option.arity().max() > 0 ? "=" : "";
+          Stream.of(option.names())
+              .forEach(flag -> lines.add("option " + name + " " + flag + value));
+        });
     command
         .getSubcommands()
         .forEach((subcommand, line) -> addCommand(name + " " + subcommand, line));
@@ -75,11 +74,10 @@ final class ScriptApi {
   private void addSettings() {
     ConfigMappings.getProperties(ConfigClass.configClass(NodeConfig.class)).keySet().stream()
         .filter(name -> !name.endsWith("[*]"))
-        .forEach(
-            name -> {
-              lines.add("setting " + name);
-              lines.add("variable " + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"));
-            });
+        .forEach(name -> {
+          lines.add("setting " + name);
+          lines.add("variable " + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"));
+        });
   }
 
   /** The variables that the command reads; no list in the code has all of them. */

@@ -39,10 +39,9 @@ final class SleepRule {
       return false;
     }
     return SLEEPS.entrySet().stream()
-            .anyMatch(
-                sleep ->
-                    target.getOwner().isEquivalentTo(sleep.getKey())
-                        && sleep.getValue().contains(target.getName()))
+            .anyMatch(sleep ->
+                target.getOwner().isEquivalentTo(sleep.getKey())
+                    && sleep.getValue().contains(target.getName()))
         || waitsForTime(target);
   }
 

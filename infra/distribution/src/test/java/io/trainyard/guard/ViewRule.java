@@ -32,10 +32,9 @@ final class ViewRule {
 
   static Set<JavaClass> views(JavaClasses all) {
     return desktopClasses(all)
-        .filter(
-            type ->
-                isNode(type)
-                    || type.getCodeUnitAccessesFromSelf().stream().anyMatch(ViewRule::buildsNode))
+        .filter(type ->
+            isNode(type)
+                || type.getCodeUnitAccessesFromSelf().stream().anyMatch(ViewRule::buildsNode))
         .map(ViewRule::topLevel)
         .collect(Collectors.toSet());
   }

@@ -149,12 +149,11 @@ class BackupScriptTest {
         .toIterable()
         .filteredOn(name -> !name.endsWith("-secrets") && !name.equals("threads"))
         .isNotEmpty()
-        .allSatisfy(
-            name -> {
-              assertThat(compose.at("/services/backup/volumes").toString())
-                  .contains("\"" + name + ":/volumes/" + name + "\"");
-              assertThat(compose.path("services").has(name)).as(name).isTrue();
-            });
+        .allSatisfy(name -> {
+          assertThat(compose.at("/services/backup/volumes").toString())
+              .contains("\"" + name + ":/volumes/" + name + "\"");
+          assertThat(compose.path("services").has(name)).as(name).isTrue();
+        });
     assertThat(compose.at("/services/backup/logging/driver").asText()).isEqualTo("none");
   }
 

@@ -35,19 +35,18 @@ class ComposeAccessTest {
     assertThat(services).hasSizeGreaterThan(REACHABLE.size());
     services
         .properties()
-        .forEach(
-            service -> {
-              JsonNode value = service.getValue();
-              boolean reachable = REACHABLE.contains(service.getKey());
-              if (value.path("network_mode").asText().equals("none")) {
-                assertThat(value.has("networks")).as(service.getKey()).isFalse();
-              } else {
-                assertThat(value.has("network_mode")).as(service.getKey()).isFalse();
-                assertThat(texts(value.path("networks")))
-                    .as(service.getKey())
-                    .isEqualTo(reachable ? List.of("inside", "default") : List.of("inside"));
-              }
-            });
+        .forEach(service -> {
+          JsonNode value = service.getValue();
+          boolean reachable = REACHABLE.contains(service.getKey());
+          if (value.path("network_mode").asText().equals("none")) {
+            assertThat(value.has("networks")).as(service.getKey()).isFalse();
+          } else {
+            assertThat(value.has("network_mode")).as(service.getKey()).isFalse();
+            assertThat(texts(value.path("networks")))
+                .as(service.getKey())
+                .isEqualTo(reachable ? List.of("inside", "default") : List.of("inside"));
+          }
+        });
   }
 
   /**
@@ -59,11 +58,10 @@ class ComposeAccessTest {
   void onlyTheProxyPublishesPortsSoThatTheyStayTakenWhileAServiceRestarts() {
     services
         .properties()
-        .forEach(
-            service ->
-                assertThat(service.getValue().has("ports"))
-                    .as(service.getKey())
-                    .isEqualTo(Set.of("proxy", "gateway").contains(service.getKey())));
+        .forEach(service ->
+            assertThat(service.getValue().has("ports"))
+                .as(service.getKey())
+                .isEqualTo(Set.of("proxy", "gateway").contains(service.getKey())));
 
     assertThat(texts(services.at("/proxy/entrypoint"))).containsExactly("sh", SCRIPT);
     assertThat(services.path("proxy").has("command")).isFalse();
@@ -107,13 +105,12 @@ class ComposeAccessTest {
     List<String> published = new ArrayList<>();
     services
         .properties()
-        .forEach(
-            service -> {
-              JsonNode address = service.getValue().path("labels").path("trainyard.address");
-              if (!address.isMissingNode() && !service.getValue().has("ports")) {
-                published.add(address.asText() + ":" + proxy.portOf(service.getKey()));
-              }
-            });
+        .forEach(service -> {
+          JsonNode address = service.getValue().path("labels").path("trainyard.address");
+          if (!address.isMissingNode() && !service.getValue().has("ports")) {
+            published.add(address.asText() + ":" + proxy.portOf(service.getKey()));
+          }
+        });
 
     assertThat(texts(services.at("/proxy/ports"))).containsExactlyInAnyOrderElementsOf(published);
   }
@@ -148,11 +145,10 @@ class ComposeAccessTest {
           .contains("-Dtrainyard.password-file=/run/trainyard/cassandra-password ");
       assertThat(CLASS.matcher(options).results().map(name -> name.group(1).replace('.', '/')))
           .hasSize(1)
-          .allMatch(
-              name ->
-                  Files.exists(
-                      InfraFiles.ROOT.resolve(
-                          "infra/services/cassandra/src/main/java/" + name + ".java")));
+          .allMatch(name ->
+              Files.exists(
+                  InfraFiles.ROOT.resolve(
+                      "infra/services/cassandra/src/main/java/" + name + ".java")));
       assertThat(settings.path("EXTRA_CLASSPATH").asText())
           .isEqualTo("/run/trainyard/cassandra-login.jar");
     }
@@ -179,9 +175,8 @@ class ComposeAccessTest {
 
     assertThat(SECRET.matcher(compose + ProxyConfig.text()).results().map(file -> file.group(1)))
         .contains("proxy-users", "kafka-jaas.conf", "redis-exporter.json")
-        .allMatch(
-            file ->
-                firstStart.contains("/" + file + " ") || firstStart.contains("/" + file + "\n"));
+        .allMatch(file ->
+            firstStart.contains("/" + file + " ") || firstStart.contains("/" + file + "\n"));
   }
 
   private static List<String> texts(JsonNode values) {

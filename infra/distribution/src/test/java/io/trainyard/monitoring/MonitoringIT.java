@@ -84,10 +84,8 @@ class MonitoringIT {
           .isEqualTo("success");
     }
     await()
-        .untilAsserted(
-            () ->
-                assertThat(all.stream().filter(PromQlExpression::shown))
-                    .allMatch(MonitoringIT::shows));
+        .untilAsserted(() ->
+            assertThat(all.stream().filter(PromQlExpression::shown)).allMatch(MonitoringIT::shows));
   }
 
   @Test

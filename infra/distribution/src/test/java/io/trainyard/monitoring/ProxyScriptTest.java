@@ -91,10 +91,9 @@ class ProxyScriptTest {
     Path starts = folder.resolve("starts");
     List<String> lines = Files.exists(starts) ? Files.readAllLines(starts) : List.of();
     return lines.stream()
-        .map(
-            ids ->
-                Stream.of(ids.split(" ", -1))
-                    .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
-                    .toList());
+        .map(ids ->
+            Stream.of(ids.split(" ", -1))
+                .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
+                .toList());
   }
 }

@@ -23,13 +23,15 @@ class CiSummaryTest {
           <testcase classname="io.x.SlowIT" name="works"/>
           <testcase classname="io.x.SlowIT" name="breaks"><error/></testcase>
           <testcase classname="io.x.SlowIT[2]" name="write(Path)[1]"><skipped/></testcase>
-        </testsuite>""");
+        </testsuite>\
+        """);
     write(
         "target/test-reports/python",
         """
         <testsuites><testsuite name="client" time="3">
           <testcase classname="tests.test_rows" name="test_polars"><skipped/></testcase>
-        </testsuite></testsuites>""");
+        </testsuite></testsuites>\
+        """);
     reports = TestReport.below(root, file -> true);
   }
 

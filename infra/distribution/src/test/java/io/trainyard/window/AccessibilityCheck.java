@@ -113,7 +113,7 @@ final class AccessibilityCheck {
   }
 
   private static Color merged(List<Color> layers) {
-    Color colour = layers.get(layers.size() - 1);
+    Color colour = layers.getLast();
     for (int i = layers.size() - 2; i >= 0; i--) {
       colour = over(layers.get(i), colour);
     }

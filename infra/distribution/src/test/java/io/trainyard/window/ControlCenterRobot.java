@@ -62,10 +62,9 @@ final class ControlCenterRobot implements AutoCloseable {
     Platform.setImplicitExit(false);
     DesktopApp program =
         (DesktopApp)
-            FxToolkit.setupApplication(
-                () ->
-                    new DesktopApp(
-                        Map.of("TRAINYARD_HOME", home.toString(), "TRAINYARD_PORTS", "any")));
+            FxToolkit.setupApplication(() ->
+                new DesktopApp(
+                    Map.of("TRAINYARD_HOME", home.toString(), "TRAINYARD_PORTS", "any")));
     return new ControlCenterRobot(program, stage);
   }
 
@@ -142,13 +141,12 @@ final class ControlCenterRobot implements AutoCloseable {
   /** Clicks one of several nodes that a query finds, counted from the top. */
   void clickNth(String query, int index) {
     robot.clickOn(
-        on(
-            () ->
-                robot.lookup(query).queryAll().stream()
-                    .filter(AccessibilityCheck.visible(root())::contains)
-                    .sorted(Comparator.comparingDouble(node -> node.localToScene(0, 0).getY()))
-                    .toList()
-                    .get(index)));
+        on(() ->
+            robot.lookup(query).queryAll().stream()
+                .filter(AccessibilityCheck.visible(root())::contains)
+                .sorted(Comparator.comparingDouble(node -> node.localToScene(0, 0).getY()))
+                .toList()
+                .get(index)));
     clicks++;
   }
 
@@ -186,25 +184,15 @@ final class ControlCenterRobot implements AutoCloseable {
   /** Drops a file on a node. It counts as a click, like the button that opens a file dialog. */
   void drop(String query, Path file) {
     Node target = awaited(query);
-    on(
-        () -> {
-          Dragboard board =
-              DragboardHelper.createDragboard(Toolkit.getToolkit().createLocalClipboard());
-          board.setContent(Map.of(DataFormat.FILES, List.of(file.toFile())));
-          target.fireEvent(
-              new DragEvent(
-                  DragEvent.DRAG_DROPPED,
-                  board,
-                  0,
-                  0,
-                  0,
-                  0,
-                  TransferMode.COPY,
-                  null,
-                  target,
-                  null));
-          return target;
-        });
+    on(() -> {
+      Dragboard board =
+          DragboardHelper.createDragboard(Toolkit.getToolkit().createLocalClipboard());
+      board.setContent(Map.of(DataFormat.FILES, List.of(file.toFile())));
+      target.fireEvent(
+          new DragEvent(
+              DragEvent.DRAG_DROPPED, board, 0, 0, 0, 0, TransferMode.COPY, null, target, null));
+      return target;
+    });
     clicks++;
   }
 
@@ -217,12 +205,8 @@ final class ControlCenterRobot implements AutoCloseable {
   void awaitFocusWithin(String query) {
     Node part = awaited(query);
     waiting()
-        .until(
-            () ->
-                on(
-                    () ->
-                        AccessibilityCheck.visible(part)
-                            .contains(stage.getScene().getFocusOwner())));
+        .until(() ->
+            on(() -> AccessibilityCheck.visible(part).contains(stage.getScene().getFocusOwner())));
   }
 
   /** The clicks and drops so far. */
@@ -233,22 +217,20 @@ final class ControlCenterRobot implements AutoCloseable {
   /** Replaces the text of a field. */
   void write(String query, String text) {
     Node field = awaited(query);
-    on(
-        () -> {
-          ((TextInputControl) field).setText(text);
-          return field;
-        });
+    on(() -> {
+      ((TextInputControl) field).setText(text);
+      return field;
+    });
   }
 
   /** Sets the value of a combo box that lists names. */
   @SuppressWarnings("unchecked")
   void choose(String query, String value) {
     ComboBox<String> box = (ComboBox<String>) awaited(query);
-    on(
-        () -> {
-          box.setValue(value);
-          return box;
-        });
+    on(() -> {
+      box.setValue(value);
+      return box;
+    });
   }
 
   /** Most conditions hold at once, and Awaitility would first wait for 100 ms. */
@@ -258,12 +240,8 @@ final class ControlCenterRobot implements AutoCloseable {
 
   private Node awaited(String query) {
     waiting()
-        .until(
-            () ->
-                on(
-                    () ->
-                        AccessibilityCheck.visible(root())
-                            .contains(stage.getScene().lookup(query))));
+        .until(() ->
+            on(() -> AccessibilityCheck.visible(root()).contains(stage.getScene().lookup(query))));
     return on(() -> Objects.requireNonNull(stage.getScene().lookup(query), query));
   }
 
@@ -288,14 +266,13 @@ final class ControlCenterRobot implements AutoCloseable {
   }
 
   String textOf(Node part) {
-    return on(
-        () ->
-            String.join(
-                "\n",
-                AccessibilityCheck.visible(part).stream()
-                    .filter(Text.class::isInstance)
-                    .map(text -> ((Text) text).getText())
-                    .toList()));
+    return on(() ->
+        String.join(
+            "\n",
+            AccessibilityCheck.visible(part).stream()
+                .filter(Text.class::isInstance)
+                .map(text -> ((Text) text).getText())
+                .toList()));
   }
 
   /** Runs code on the JavaFX thread and returns its result. */

@@ -152,12 +152,11 @@ class DesktopIT {
     }
     window().write("#runs-filter", "window");
     window()
-        .on(
-            () -> {
-              column("dataset").setVisible(false);
-              window().stage().setWidth(1200);
-              return true;
-            });
+        .on(() -> {
+          column("dataset").setVisible(false);
+          window().stage().setWidth(1200);
+          return true;
+        });
     window().press(KeyCode.CONTROL, KeyCode.DIGIT1);
     window().close();
 
@@ -193,10 +192,9 @@ class DesktopIT {
 
   private static void on(Runnable work) {
     window()
-        .on(
-            () -> {
-              work.run();
-              return true;
-            });
+        .on(() -> {
+          work.run();
+          return true;
+        });
   }
 }

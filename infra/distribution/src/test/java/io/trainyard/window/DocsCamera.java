@@ -28,14 +28,13 @@ final class DocsCamera {
 
   /** Gives the window the same size and theme on every computer. */
   static void prepare(ControlCenterRobot window) {
-    window.on(
-        () -> {
-          window.stage().setX(0);
-          window.stage().setY(0);
-          window.stage().setWidth(1280);
-          window.stage().setHeight(800);
-          return true;
-        });
+    window.on(() -> {
+      window.stage().setX(0);
+      window.stage().setY(0);
+      window.stage().setWidth(1280);
+      window.stage().setHeight(800);
+      return true;
+    });
     window.awaitTexts(List.of("Drop a folder or a file"));
     window.press(KeyCode.CONTROL, KeyCode.COMMA);
     window.click("#theme-dark");

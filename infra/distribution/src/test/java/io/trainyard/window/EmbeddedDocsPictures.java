@@ -102,19 +102,17 @@ class EmbeddedDocsPictures {
     window.fire("#model-cnn .edit-layers");
     Parent editor = window.dialog("#layer-editor");
     MenuButton presets = window.on(() -> (MenuButton) editor.lookup("#layers-presets"));
-    window.on(
-        () -> {
-          presets.getItems().stream()
-              .filter(item -> item.getText().startsWith("ResNet-8"))
-              .forEach(MenuItem::fire);
-          return presets;
-        });
+    window.on(() -> {
+      presets.getItems().stream()
+          .filter(item -> item.getText().startsWith("ResNet-8"))
+          .forEach(MenuItem::fire);
+      return presets;
+    });
     DocsCamera.take(window, "layers", editor, "64×7×7");
-    window.on(
-        () -> {
-          editor.getScene().getWindow().hide();
-          return editor;
-        });
+    window.on(() -> {
+      editor.getScene().getWindow().hide();
+      return editor;
+    });
   }
 
   /** Two pictures lie in the wrong folder, and twelve more have no label. */

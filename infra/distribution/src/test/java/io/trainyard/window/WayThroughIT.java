@@ -76,11 +76,10 @@ class WayThroughIT {
     trainAndTry("A number from", "floor");
     window.type("130");
 
-    awaitAnswer(
-        answer -> {
-          assertThat(answer).startsWith("price: ");
-          assertThat(Long.parseLong(answer.replaceAll("\\D", ""))).isBetween(360_000L, 430_000L);
-        });
+    awaitAnswer(answer -> {
+      assertThat(answer).startsWith("price: ");
+      assertThat(Long.parseLong(answer.replaceAll("\\D", ""))).isBetween(360_000L, 430_000L);
+    });
   }
 
   @Test

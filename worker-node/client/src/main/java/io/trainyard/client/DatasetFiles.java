@@ -62,10 +62,9 @@ public final class DatasetFiles {
     if (!idx.isEmpty()) {
       Content content =
           paired(idx)
-              .orElseThrow(
-                  () ->
-                      TrainyardException.of(
-                          ErrorCode.INVALID_REQUEST, CodedReason.of(ReasonCode.IDX_FILE_MISSING)));
+              .orElseThrow(() ->
+                  TrainyardException.of(
+                      ErrorCode.INVALID_REQUEST, CodedReason.of(ReasonCode.IDX_FILE_MISSING)));
       Path first = idx.get(0).toAbsolutePath().normalize();
       Path folder = Objects.requireNonNullElse(first.getParent(), first);
       found.add(new NewDataset(nameOf(folder), content, UploadOptions.NONE));

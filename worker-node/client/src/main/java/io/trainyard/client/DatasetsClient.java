@@ -154,9 +154,8 @@ public final class DatasetsClient {
     String folder = parent == null ? "" : String.valueOf(parent.getFileName());
     if (Files.isRegularFile(file)
         && changes.additions().stream()
-            .anyMatch(
-                addition ->
-                    Objects.equals(addition.part(), part) && folder.equals(addition.label()))) {
+            .anyMatch(addition ->
+                Objects.equals(addition.part(), part) && folder.equals(addition.label()))) {
       form.file("file", file, folder + "/" + file.getFileName());
     } else {
       addFileOrFolder(form, "file", file);

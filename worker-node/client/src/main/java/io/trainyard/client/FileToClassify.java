@@ -53,10 +53,9 @@ public record FileToClassify(Path path, Kind kind) {
   public static Optional<Path> folderWithTable(List<Path> given) {
     return given.stream()
         .filter(path -> given.size() == 1 && Files.isDirectory(path))
-        .filter(
-            folder ->
-                filesIn(folder).stream()
-                    .anyMatch(file -> file.toString().matches("(?i).*\\.(csv|tsv|xlsx|jsonl)")))
+        .filter(folder ->
+            filesIn(folder).stream()
+                .anyMatch(file -> file.toString().matches("(?i).*\\.(csv|tsv|xlsx|jsonl)")))
         .findFirst();
   }
 
@@ -85,16 +84,14 @@ public record FileToClassify(Path path, Kind kind) {
   public static boolean mayHaveRecordings(List<Path> given) {
     return given.stream()
         .filter(Files::isReadable)
-        .anyMatch(
-            path ->
-                Files.isDirectory(path)
-                    ? filesIn(path).stream()
-                        .anyMatch(
-                            file ->
-                                isZip(file)
-                                    || SoundNames.isClip(file)
-                                    || FileTypeDetection.hasTableName(file.toString()))
-                    : isZip(path) || SoundNames.isClip(path));
+        .anyMatch(path ->
+            Files.isDirectory(path)
+                ? filesIn(path).stream()
+                    .anyMatch(file ->
+                        isZip(file)
+                            || SoundNames.isClip(file)
+                            || FileTypeDetection.hasTableName(file.toString()))
+                : isZip(path) || SoundNames.isClip(path));
   }
 
   /**
@@ -106,11 +103,10 @@ public record FileToClassify(Path path, Kind kind) {
       return List.of(new FileToClassify(given.get(0), Kind.TABLE));
     }
     return given.stream()
-        .flatMap(
-            path ->
-                Files.isReadable(path) && (Files.isDirectory(path) || isZip(path))
-                    ? Stream.of(new FileToClassify(path, Kind.TABLE))
-                    : of(List.of(path)).stream())
+        .flatMap(path ->
+            Files.isReadable(path) && (Files.isDirectory(path) || isZip(path))
+                ? Stream.of(new FileToClassify(path, Kind.TABLE))
+                : of(List.of(path)).stream())
         .toList();
   }
 

@@ -93,9 +93,8 @@ final class FileTypeDetection {
     }
     if (hasParquetParts(names)
         && names.stream()
-            .noneMatch(
-                name ->
-                    hasTableName(name) && !hasTextName(name) && !PARQUET.matcher(name).find())) {
+            .noneMatch(name ->
+                hasTableName(name) && !hasTextName(name) && !PARQUET.matcher(name).find())) {
       return true;
     }
     if (hasFoldersOfTexts(names)
@@ -140,9 +139,8 @@ final class FileTypeDetection {
   private static boolean hasFoldersOfTexts(List<String> names) {
     return names.stream()
             .filter(FileTypeDetection::hasTextName)
-            .map(
-                name ->
-                    name.substring(0, Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1))
+            .map(name ->
+                name.substring(0, Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1))
             .distinct()
             .count()
         > 1;

@@ -84,18 +84,18 @@ public final class DataKinds {
   }
 
   public static DataKind of(Preparation preparation) {
-    return preparation.match(new Kinds(List.of()));
+    return of(preparation, List.of());
   }
 
   public static DataKind of(DatasetManifest manifest) {
-    return orPlain(preparationOf(manifest), manifest.itemShape(), manifest.labels())
-        .match(new Kinds(Objects.requireNonNullElse(manifest.features(), List.of())));
+    return of(
+        orPlain(preparationOf(manifest), manifest.itemShape(), manifest.labels()),
+        Objects.requireNonNullElse(manifest.features(), List.of()));
   }
 
   public static DataKind of(ParsedDataset dataset) {
     List<Integer> shape = dataset.training().itemShape().dimensions();
-    return orPlain(dataset.preparation(), shape, dataset.balance().names())
-        .match(new Kinds(dataset.features()));
+    return of(orPlain(dataset.preparation(), shape, dataset.balance().names()), dataset.features());
   }
 
   /** The preparation of a dataset, also of an old table; null for MNIST and most IDX files. */
@@ -112,30 +112,13 @@ public final class DataKinds {
     return known == null ? PicturePreparationFinder.of(null, itemShape, labels) : known;
   }
 
-  private record Kinds(List<Feature> features) implements Preparation.Cases<DataKind> {
-    @Override
-    public DataKind table(TablePreparation table) {
-      return new TableData(table, features);
-    }
-
-    @Override
-    public DataKind picture(PicturePreparation picture) {
-      return new PictureData(picture);
-    }
-
-    @Override
-    public DataKind series(SeriesPreparation series) {
-      return new RecordingData(series);
-    }
-
-    @Override
-    public DataKind forecast(ForecastPreparation forecast) {
-      return new ForecastData(forecast);
-    }
-
-    @Override
-    public DataKind sound(SoundPreparation sound) {
-      return new SoundData(sound);
-    }
+  private static DataKind of(Preparation preparation, List<Feature> features) {
+    return switch (preparation) {
+      case TablePreparation table -> new TableData(table, features);
+      case PicturePreparation picture -> new PictureData(picture);
+      case SeriesPreparation series -> new RecordingData(series);
+      case ForecastPreparation forecast -> new ForecastData(forecast);
+      case SoundPreparation sound -> new SoundData(sound);
+    };
   }
 }

@@ -65,12 +65,11 @@ record MasterHistory(
     return shared
         .liveStream()
         .eventIdAt(runId, metrics.getAsLong(), logs.getAsLong())
-        .map(
-            eventId ->
-                new LiveDataStart(
-                    position(Topics.METRICS, runId, metrics.getAsLong()),
-                    position(Topics.LOGS, runId, logs.getAsLong()),
-                    eventId))
+        .map(eventId ->
+            new LiveDataStart(
+                position(Topics.METRICS, runId, metrics.getAsLong()),
+                position(Topics.LOGS, runId, logs.getAsLong()),
+                eventId))
         .orElse(null);
   }
 

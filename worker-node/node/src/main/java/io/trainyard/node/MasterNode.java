@@ -267,11 +267,10 @@ final class MasterNode {
 
   /** Ticks right after the look-up, so that a queued run need not wait for the regular tick. */
   private void lookUpAndTick(Runnable lookUp) {
-    ingestThreads.execute(
-        () -> {
-          lookUp.run();
-          requestTick.run();
-        });
+    ingestThreads.execute(() -> {
+      lookUp.run();
+      requestTick.run();
+    });
   }
 
   private RecordSender sender(String purpose, Duration delivery) {
@@ -293,9 +292,8 @@ final class MasterNode {
         .listen(new MasterMeters(shared.meters(), shared.journal(), shared.journal()::lag, core));
     shared
         .journal()
-        .listen(
-            (entry, decision, registry) ->
-                tickTask.runAfter(() -> core.onJournalEntry(entry, decision, registry)));
+        .listen((entry, decision, registry) ->
+            tickTask.runAfter(() -> core.onJournalEntry(entry, decision, registry)));
     HeartbeatReader heartbeats =
         new HeartbeatReader(
             shared.log(),
@@ -310,7 +308,7 @@ final class MasterNode {
         FIRST_WORKER_START_DELAY,
         WORKER_START_INTERVAL,
         () -> {
-          var unused = shared.journal().saveWorkerStart();
+          var _ = shared.journal().saveWorkerStart();
         });
   }
 }

@@ -315,11 +315,9 @@ final class MasterStores {
 
   private Optional<StoredItems> itemsOf(String dataset) {
     return NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> catalog.manifest(dataset))
-        .map(
-            manifest ->
-                new StoredItems(
-                    manifest,
-                    blob -> Checksums.toArray(shared.blobs().readRaw(blob).orElseThrow())));
+        .map(manifest ->
+            new StoredItems(
+                manifest, blob -> Checksums.toArray(shared.blobs().readRaw(blob).orElseThrow())));
   }
 
   MasterHistory history(TelemetryArchiver archiver) {

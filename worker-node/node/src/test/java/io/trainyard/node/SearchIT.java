@@ -114,14 +114,13 @@ class SearchIT {
       journal.start().get(SOON.toSeconds(), TimeUnit.SECONDS);
       sender = new RecordSender(log, id, Duration.ofSeconds(8));
       MasterCore core = new MasterCore(id, dependencies());
-      journal.listen(
-          (entry, decision, registry) ->
-              thread.execute(() -> core.onJournalEntry(entry, decision, registry)));
+      journal.listen((entry, decision, registry) ->
+          thread.execute(() -> core.onJournalEntry(entry, decision, registry)));
       heartbeats =
           new HeartbeatReader(
               log, (heartbeat, at) -> thread.execute(() -> core.onHeartbeat(heartbeat, at)));
       heartbeats.start();
-      var unused =
+      var _ =
           thread.scheduleWithFixedDelay(
               core::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }

@@ -17,7 +17,7 @@ public record LayerSequence(int inputSize, List<Layer> layers, boolean needsGrad
 
   @Override
   public int outputSize() {
-    return layers.isEmpty() ? inputSize : layers.get(layers.size() - 1).outputSize();
+    return layers.isEmpty() ? inputSize : layers.getLast().outputSize();
   }
 
   @Override

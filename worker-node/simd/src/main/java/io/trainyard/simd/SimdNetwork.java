@@ -153,21 +153,19 @@ public final class SimdNetwork {
     // A gradient that is stored must have DL4J's order.
     boolean stored = batchSize > microBatchSize || wholeGradientUpdate != null;
     allowReordering(stored ? List.of() : fused.firstGroupRegions());
-    splitter.runAsBusyThread(
-        () -> {
-          for (Pass pass : passes(batchSize, microBatchSize, true, seed, step.iteration())) {
-            trainMicroBatch(
-                features,
-                pass,
-                loss,
-                accumulator.forMicroBatch(
-                    pass.position().isFirst(), pass.position().isLast(), update));
-          }
-          if (wholeGradientUpdate != null) {
-            wholeGradientUpdate.apply(
-                parameters, buffers.optimizerState(), buffers.gradient(), step, batchSize);
-          }
-        });
+    splitter.runAsBusyThread(() -> {
+      for (Pass pass : passes(batchSize, microBatchSize, true, seed, step.iteration())) {
+        trainMicroBatch(
+            features,
+            pass,
+            loss,
+            accumulator.forMicroBatch(pass.position().isFirst(), pass.position().isLast(), update));
+      }
+      if (wholeGradientUpdate != null) {
+        wholeGradientUpdate.apply(
+            parameters, buffers.optimizerState(), buffers.gradient(), step, batchSize);
+      }
+    });
   }
 
   /**

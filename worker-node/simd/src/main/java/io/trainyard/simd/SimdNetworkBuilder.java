@@ -267,6 +267,6 @@ public final class SimdNetworkBuilder {
   }
 
   private int steps() {
-    return shape.get(shape.size() - 1);
+    return shape.getLast();
   }
 }

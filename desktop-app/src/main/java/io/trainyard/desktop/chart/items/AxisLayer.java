@@ -71,13 +71,12 @@ final class AxisLayer extends Pane {
   /** Whether all values of an item are in the selected ranges. */
   boolean isSelected(Item item) {
     return selected.entrySet().stream()
-        .allMatch(
-            entry -> {
-              ItemAxis axis = axes.get(entry.getKey());
-              double at = axis.position(item.values().get(entry.getKey()));
-              AxisRange range = entry.getValue();
-              return at >= axis.position(range.from()) && at <= axis.position(range.to());
-            });
+        .allMatch(entry -> {
+          ItemAxis axis = axes.get(entry.getKey());
+          double at = axis.position(item.values().get(entry.getKey()));
+          AxisRange range = entry.getValue();
+          return at >= axis.position(range.from()) && at <= axis.position(range.to());
+        });
   }
 
   void clearSelection() {
@@ -109,12 +108,11 @@ final class AxisLayer extends Pane {
   private void pressed(MouseEvent event) {
     dragged = axisAt(event.getX());
     dragStart = event.getY();
-    dragged.ifPresent(
-        axis -> {
-          if (selected.remove(axis) != null) {
-            selectionChanged();
-          }
-        });
+    dragged.ifPresent(axis -> {
+      if (selected.remove(axis) != null) {
+        selectionChanged();
+      }
+    });
   }
 
   private void dragged(MouseEvent event) {

@@ -39,7 +39,7 @@ public record ChartItems(List<ItemAxis> axes, List<Item> items) {
   /** How good an item is, from 0 to 1. */
   double result(Item item) {
     int last = axes.size() - 1;
-    boolean lowIsGood = position(items.get(0), last) < position(items.get(items.size() - 1), last);
+    boolean lowIsGood = position(items.get(0), last) < position(items.getLast(), last);
     return lowIsGood ? 1 - position(item, last) : position(item, last);
   }
 }

@@ -183,15 +183,14 @@ public abstract class ItemChart extends ItemPlot {
   private String spoken(Item item) {
     StringBuilder text = new StringBuilder(name).append(". ").append(item.name());
     item.readings()
-        .forEach(
-            reading ->
-                text.append(", ").append(reading.name()).append(" ").append(reading.value()));
+        .forEach(reading ->
+            text.append(", ").append(reading.name()).append(" ").append(reading.value()));
     return text.toString();
   }
 
   private void drawHighlight(Item item) {
     List<Point2D> pixels = places(item).stream().map(this::pixel).toList();
-    Point2D anchor = pointer == null ? pixels.get(pixels.size() - 1) : pointer;
+    Point2D anchor = pointer == null ? pixels.getLast() : pointer;
     highlight.show(item, pixels, anchor);
   }
 

@@ -48,8 +48,8 @@ public final class ScatterChart extends ItemChart {
   void drawWithTicks(List<Mark> marks) {
     List<ItemAxis> axes = items().axes();
     if (xIndex < axes.size() - 1) {
-      titles.show(axes.get(xIndex).title(), axes.get(axes.size() - 1).title());
-      drawMarks(axes.get(xIndex).placedTicks(), axes.get(axes.size() - 1).placedTicks(), marks);
+      titles.show(axes.get(xIndex).title(), axes.getLast().title());
+      drawMarks(axes.get(xIndex).placedTicks(), axes.getLast().placedTicks(), marks);
     }
   }
 }

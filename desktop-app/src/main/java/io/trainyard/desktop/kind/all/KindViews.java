@@ -29,34 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the kinds of data. Nothing else in the window asks which kind it has. */
 public final class KindViews {
-  private static final Preparation.Cases<ModelItems> ITEMS =
-      new Preparation.Cases<>() {
-        @Override
-        public ModelItems table(TablePreparation table) {
-          return new TableItems(table);
-        }
-
-        @Override
-        public ModelItems picture(PicturePreparation picture) {
-          return new PictureItems(
-              picture.fit() == PicturePreparation.Fit.DRAWING, LabelKind.of(picture).hasBoxes());
-        }
-
-        @Override
-        public ModelItems series(SeriesPreparation series) {
-          return new RecordingItems(series);
-        }
-
-        @Override
-        public ModelItems forecast(ForecastPreparation forecast) {
-          return new ForecastItems(forecast);
-        }
-
-        @Override
-        public ModelItems sound(SoundPreparation sound) {
-          return new SoundItems(sound.samples());
-        }
-      };
 
   private KindViews() {}
 
@@ -77,7 +49,16 @@ public final class KindViews {
 
   /** What a model takes. One without a preparation takes drawings, like those of MNIST. */
   public static ModelItems itemsOf(@Nullable Preparation preparation) {
-    return preparation == null ? new PictureItems(true, false) : preparation.match(ITEMS);
+    return switch (preparation) {
+      case null -> new PictureItems(true, false);
+      case TablePreparation table -> new TableItems(table);
+      case PicturePreparation picture ->
+          new PictureItems(
+              picture.fit() == PicturePreparation.Fit.DRAWING, LabelKind.of(picture).hasBoxes());
+      case SeriesPreparation series -> new RecordingItems(series);
+      case ForecastPreparation forecast -> new ForecastItems(forecast);
+      case SoundPreparation sound -> new SoundItems(sound.samples());
+    };
   }
 
   /** Returns nothing if the item is shown as a row of cells. */

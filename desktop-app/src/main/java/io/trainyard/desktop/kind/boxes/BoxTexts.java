@@ -23,9 +23,8 @@ public record BoxTexts(Translations texts) {
     List<String> outcomes = boxes.stream().map(ObjectBox::outcome).toList();
     return OUTCOMES.stream()
         .filter(outcomes::contains)
-        .map(
-            outcome ->
-                texts.get("boxes.count." + outcome, Collections.frequency(outcomes, outcome)))
+        .map(outcome ->
+            texts.get("boxes.count." + outcome, Collections.frequency(outcomes, outcome)))
         .collect(Collectors.joining(", "));
   }
 

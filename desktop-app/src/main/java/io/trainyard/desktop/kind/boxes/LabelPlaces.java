@@ -28,11 +28,8 @@ final class LabelPlaces {
     double left = Math.max(picture.xmin(), Math.min(box.xmin(), picture.xmax() - width));
     Optional<BoundingBox> place =
         Stream.of(box.ymin() - height, box.ymin(), box.ymax())
-            .filter(
-                top ->
-                    top >= picture.ymin()
-                        && top + height <= picture.ymax()
-                        && width <= picture.width())
+            .filter(top ->
+                top >= picture.ymin() && top + height <= picture.ymax() && width <= picture.width())
             .map(top -> new BoundingBox(left, top, left + width, top + height))
             .filter(this::isFree)
             .findFirst();

@@ -47,7 +47,7 @@ public record HandDrawing(List<List<Point>> strokes) {
       return withNewStroke(to);
     }
     List<List<Point>> more = new ArrayList<>(strokes);
-    List<Point> last = new ArrayList<>(more.get(more.size() - 1));
+    List<Point> last = new ArrayList<>(more.getLast());
     last.add(to);
     more.set(more.size() - 1, last);
     return new HandDrawing(more);

@@ -23,12 +23,11 @@ interface AudioDevice {
   default float[] recordClip(int max, BooleanSupplier finished, ObjIntConsumer<float[]> progress)
       throws LineUnavailableException {
     FloatBuffer clip = FloatBuffer.allocate(max);
-    record(
-        block -> {
-          clip.put(block, 0, Math.min(block.length, clip.remaining()));
-          progress.accept(clip.array().clone(), clip.position());
-          return clip.hasRemaining() && !finished.getAsBoolean();
-        });
+    record(block -> {
+      clip.put(block, 0, Math.min(block.length, clip.remaining()));
+      progress.accept(clip.array().clone(), clip.position());
+      return clip.hasRemaining() && !finished.getAsBoolean();
+    });
     return Arrays.copyOf(clip.array(), clip.position());
   }
 }

@@ -46,11 +46,10 @@ final class ClipPlayer {
           }
         };
     stopLatest = () -> end.accept(Ending.OVER);
-    thread.execute(
-        () -> {
-          Ending ending = playThrough(samples, wanted);
-          UiThread.later(() -> end.accept(ending));
-        });
+    thread.execute(() -> {
+      Ending ending = playThrough(samples, wanted);
+      UiThread.later(() -> end.accept(ending));
+    });
   }
 
   private Ending playThrough(float[] samples, AtomicBoolean wanted) {

@@ -110,10 +110,8 @@ final class SoundInput implements ItemInput {
     task =
         context.start(
             BackgroundTask.unlisted(title, hear)
-                .onSuccess(
-                    clip ->
-                        clip.ifPresentOrElse(
-                            heard -> loaded(file, heard), () -> answerWindows(file)))
+                .onSuccess(clip ->
+                    clip.ifPresentOrElse(heard -> loaded(file, heard), () -> answerWindows(file)))
                 .onFailure(failure -> say(FailureMessage.of(texts, failure).happened(), true)));
   }
 

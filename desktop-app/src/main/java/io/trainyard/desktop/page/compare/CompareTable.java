@@ -116,12 +116,11 @@ final class CompareTable extends GridPane {
   private void latest(Map<String, Map<String, Double>> byName) {
     byName.entrySet().stream()
         .limit(MAX_METRICS)
-        .forEach(
-            metric ->
-                row(
-                    texts.get("compare.last", metric.getKey()),
-                    o -> metric.getValue().get(o.runId()),
-                    new ScriptTexts(texts)::value));
+        .forEach(metric ->
+            row(
+                texts.get("compare.last", metric.getKey()),
+                o -> metric.getValue().get(o.runId()),
+                new ScriptTexts(texts)::value));
     if (byName.size() > MAX_METRICS) {
       String more = texts.get("script.moreMetrics", byName.size() - MAX_METRICS);
       add(LabelFactory.of(more, "compare-name"), 0, row++, REMAINING, 1);
@@ -194,12 +193,11 @@ final class CompareTable extends GridPane {
     cells(
         known.map(names::label).orElseGet(() -> texts.get("compare.setting." + key)),
         setting.values().stream()
-            .map(
-                value ->
-                    known
-                        .flatMap(definition -> definition.type().fromText(value))
-                        .map(names::value)
-                        .orElseGet(() -> named(setting.key(), value, cluster)))
+            .map(value ->
+                known
+                    .flatMap(definition -> definition.type().fromText(value))
+                    .map(names::value)
+                    .orElseGet(() -> named(setting.key(), value, cluster)))
             .toList());
   }
 
@@ -247,11 +245,10 @@ final class CompareTable extends GridPane {
       runs.stream()
           .filter(run -> run.runId().equals(outcome.runId()))
           .findFirst()
-          .ifPresent(
-              run -> {
-                head.setText(run.label());
-                head.setGraphic(new Circle(DOT, theme.palette().series(run.colour())));
-              });
+          .ifPresent(run -> {
+            head.setText(run.label());
+            head.setGraphic(new Circle(DOT, theme.palette().series(run.colour())));
+          });
       add(pinned(head), column++, row);
     }
     row++;

@@ -155,25 +155,23 @@ public final class CompareViewModel implements AutoCloseable {
     loading = true;
     context.start(
         BackgroundTask.unlisted(context.texts().get("compare.title"), progress -> compare(ids))
-            .onSuccess(
-                loaded -> {
-                  loading = false;
-                  if (ids.equals(ids())) {
-                    comparison.set(loaded);
-                  } else {
-                    load();
-                  }
-                })
-            .onFailure(
-                failure -> {
-                  loading = false;
-                  if (!ids.equals(ids())) {
-                    load();
-                  } else if (comparison.get() == null) {
-                    String what = context.texts().get("compare.failed");
-                    context.notifications().failed(what, failure);
-                  }
-                }));
+            .onSuccess(loaded -> {
+              loading = false;
+              if (ids.equals(ids())) {
+                comparison.set(loaded);
+              } else {
+                load();
+              }
+            })
+            .onFailure(failure -> {
+              loading = false;
+              if (!ids.equals(ids())) {
+                load();
+              } else if (comparison.get() == null) {
+                String what = context.texts().get("compare.failed");
+                context.notifications().failed(what, failure);
+              }
+            }));
   }
 
   /** The layers of a run never change, so they are loaded once for a selection. */
@@ -185,15 +183,14 @@ public final class CompareViewModel implements AutoCloseable {
           BackgroundTask.unlisted(
                   VIEW, progress -> NetworkComparison.of(context.client().runs(), ids))
               .onSuccess(loaded -> networks.set(ids.equals(ids()) ? shown(loaded) : networks.get()))
-              .onFailure(
-                  failure -> {
-                    // A run that was removed meanwhile has no layers to compare.
-                    if (ids.equals(ids()) && !ClusterApi.isNotFound(failure)) {
-                      context
-                          .notifications()
-                          .failed(context.texts().get("compare.layersFailed"), failure);
-                    }
-                  }));
+              .onFailure(failure -> {
+                // A run that was removed meanwhile has no layers to compare.
+                if (ids.equals(ids()) && !ClusterApi.isNotFound(failure)) {
+                  context
+                      .notifications()
+                      .failed(context.texts().get("compare.layersFailed"), failure);
+                }
+              }));
     }
   }
 

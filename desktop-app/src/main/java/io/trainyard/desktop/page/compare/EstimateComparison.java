@@ -18,12 +18,11 @@ record EstimateComparison(Translations texts, List<Optional<RunView>> runs) {
   List<String> estimates() {
     EstimateTexts words = new EstimateTexts(texts);
     return runs.stream()
-        .map(
-            run ->
-                run.map(RunView::result)
-                    .map(result -> result.withEstimate().estimate())
-                    .map(words::brief)
-                    .orElse(LocalFormats.NONE))
+        .map(run ->
+            run.map(RunView::result)
+                .map(result -> result.withEstimate().estimate())
+                .map(words::brief)
+                .orElse(LocalFormats.NONE))
         .toList();
   }
 

@@ -22,11 +22,10 @@ record SteeringTexts(Translations texts) {
   Comparison translated(Comparison comparison, Function<String, RunView> find) {
     List<Setting> settings =
         comparison.differing().stream()
-            .map(
-                setting ->
-                    setting.key() == Setting.Key.STEERED
-                        ? new Setting(setting.key(), null, changes(comparison.outcomes(), find))
-                        : setting)
+            .map(setting ->
+                setting.key() == Setting.Key.STEERED
+                    ? new Setting(setting.key(), null, changes(comparison.outcomes(), find))
+                    : setting)
             .toList();
     return new Comparison(
         comparison.outcomes(), settings, comparison.rankings(), comparison.latest());

@@ -172,14 +172,13 @@ public final class DatasetsPage extends Page {
   private void bind() {
     viewModel
         .selected()
-        .addListener(
-            (o, before, now) -> {
-              if (!before.map(DatasetEntry::key).equals(now.map(DatasetEntry::key))) {
-                scroll.setVvalue(0);
-                itemsTab.setSelected(true);
-              }
-              showSelected();
-            });
+        .addListener((o, before, now) -> {
+          if (!before.map(DatasetEntry::key).equals(now.map(DatasetEntry::key))) {
+            scroll.setVvalue(0);
+            itemsTab.setSelected(true);
+          }
+          showSelected();
+        });
     changes.versions().addListener((o, before, now) -> showSelected());
     changes.limit().addListener((o, before, now) -> showSelected());
     changes.draft().addListener((o, before, now) -> showSelected());
@@ -188,11 +187,10 @@ public final class DatasetsPage extends Page {
     viewModel.samples().addListener((o, before, now) -> showSelected());
     viewModel
         .entries()
-        .addListener(
-            (o, before, now) ->
-                count.setText(
-                    String.valueOf(
-                        now.stream().filter(DatasetEntry.Stored.class::isInstance).count())));
+        .addListener((o, before, now) ->
+            count.setText(
+                String.valueOf(
+                    now.stream().filter(DatasetEntry.Stored.class::isInstance).count())));
     showSelected();
   }
 
@@ -254,14 +252,9 @@ public final class DatasetsPage extends Page {
     ClusterSnapshot snapshot = context.snapshot();
     return snapshot.runs().stream()
         .filter(run -> run.result() != null)
-        .filter(
-            run ->
-                dataset.id().equals(run.datasetId())
-                    || snapshot
-                        .datasets()
-                        .of(run)
-                        .replaceFirst("@\\d+$", "")
-                        .equals(dataset.name()))
+        .filter(run ->
+            dataset.id().equals(run.datasetId())
+                || snapshot.datasets().of(run).replaceFirst("@\\d+$", "").equals(dataset.name()))
         .toList();
   }
 

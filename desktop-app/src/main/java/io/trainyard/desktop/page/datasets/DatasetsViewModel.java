@@ -209,12 +209,11 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     tasks.start(
         BackgroundTask.unlisted(
                 texts.get("datasets.samples"), progress -> api.samples(dataset.view()))
-            .onSuccess(
-                answer -> {
-                  if (isSelected(dataset)) {
-                    samples.set(Optional.of(answer));
-                  }
-                })
+            .onSuccess(answer -> {
+              if (isSelected(dataset)) {
+                samples.set(Optional.of(answer));
+              }
+            })
             .onFailure(failure -> failureListener.accept(texts.get("datasets.samples"), failure)));
   }
 
@@ -257,12 +256,11 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     uploading.add(0, entry);
     updateEntries();
     select(entry);
-    task.onEnd(
-        () -> {
-          watched.set(isSelected(entry));
-          uploading.remove(entry);
-          updateEntries();
-        });
+    task.onEnd(() -> {
+      watched.set(isSelected(entry));
+      uploading.remove(entry);
+      updateEntries();
+    });
   }
 
   private void reportProgress(TaskProgressReporter progress, long done, long total) {

@@ -56,9 +56,8 @@ final class UploadOptionsPane extends VBox {
     expand.setGraphic(arrow);
     expand
         .selectedProperty()
-        .addListener(
-            (o, before, open) ->
-                arrow.setIconCode(open ? Material2AL.EXPAND_LESS : Material2AL.EXPAND_MORE));
+        .addListener((o, before, open) ->
+            arrow.setIconCode(open ? Material2AL.EXPAND_LESS : Material2AL.EXPAND_MORE));
     labelKinds = Stream.of("classes", "number", "tags", "boxes").map(this::option).toList();
     series = option("series");
     series.setId("as-series");
@@ -93,11 +92,10 @@ final class UploadOptionsPane extends VBox {
 
   private static void exclude(List<CheckBox> choices) {
     for (CheckBox box : choices) {
-      box.setOnAction(
-          event ->
-              choices.stream()
-                  .filter(other -> !other.equals(box))
-                  .forEach(other -> other.setSelected(false)));
+      box.setOnAction(event ->
+          choices.stream()
+              .filter(other -> !other.equals(box))
+              .forEach(other -> other.setSelected(false)));
     }
   }
 
@@ -153,12 +151,9 @@ final class UploadOptionsPane extends VBox {
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
       putSelected(values, "as", List.of(series, pictures));
       boolean table = dataset.content() instanceof Content.Table;
-      seriesFields.forEach(
-          (key, field) ->
-              putIfPresent(
-                  values,
-                  key,
-                  series.isSelected() || (table && isColumn(key)) ? field.getText() : ""));
+      seriesFields.forEach((key, field) ->
+          putIfPresent(
+              values, key, series.isSelected() || (table && isColumn(key)) ? field.getText() : ""));
     }
     if (dataset.content() instanceof Content.Table) {
 

@@ -36,10 +36,9 @@ record MetricGroup(String quantity, List<String> names) {
     List<String> sorted =
         names.stream().sorted(Comparator.comparing(LoggedNames::isHeldOut)).toList();
     return IntStream.iterate(0, from -> from < sorted.size(), from -> from + MAX_CURVES)
-        .mapToObj(
-            from ->
-                new MetricGroup(
-                    quantity, sorted.subList(from, Math.min(sorted.size(), from + MAX_CURVES))));
+        .mapToObj(from ->
+            new MetricGroup(
+                quantity, sorted.subList(from, Math.min(sorted.size(), from + MAX_CURVES))));
   }
 
   boolean matches(String typed) {

@@ -19,7 +19,7 @@ record RateChange(double from, double to) {
         .filter(steering -> steering.key() == SteerKey.LEARNING_RATE)
         .forEach(steering -> undoOrAdd(rates, steering.value()));
     return rates.size() > 1 && (!run.state().isTerminal() || hasDiverged(run))
-        ? Optional.of(new RateChange(rates.get(rates.size() - 2), rates.get(rates.size() - 1)))
+        ? Optional.of(new RateChange(rates.get(rates.size() - 2), rates.getLast()))
         : Optional.empty();
   }
 

@@ -46,11 +46,10 @@ final class RateUndoBar extends HBox {
     LocalFormats formats = texts.formats();
     List<RunView> runs = run == null ? List.of() : List.of(run);
     setVisible(change.isPresent() && commands.refusal(RunCommand.STEER, runs).isEmpty());
-    change.ifPresent(
-        rateChange ->
-            text.setText(
-                texts.get(
-                    key, formats.shortest(rateChange.from()), formats.shortest(rateChange.to()))));
+    change.ifPresent(rateChange ->
+        text.setText(
+            texts.get(
+                key, formats.shortest(rateChange.from()), formats.shortest(rateChange.to()))));
   }
 
   /** A run that has diverged goes on from its best network. */

@@ -21,9 +21,8 @@ record RunChartFlags(Translations texts) {
     List<ChartFlag> flags = new ArrayList<>();
     attempts(run, flags);
     run.steering().forEach(steering -> steering(run, steering, flags));
-    checkpoints.forEach(
-        (iteration, at) ->
-            flags.add(new ChartFlag(iteration, at.toEpochMilli(), "", ChartFlag.Kind.CHECKPOINT)));
+    checkpoints.forEach((iteration, at) ->
+        flags.add(new ChartFlag(iteration, at.toEpochMilli(), "", ChartFlag.Kind.CHECKPOINT)));
     return flags;
   }
 

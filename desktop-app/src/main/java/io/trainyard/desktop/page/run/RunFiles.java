@@ -161,14 +161,13 @@ record RunFiles(
         iteration
             .script()
             .points()
-            .forEach(
-                point ->
-                    write(
-                        point.values(),
-                        metric.attempt(),
-                        point.step(),
-                        Instant.ofEpochMilli(point.at()),
-                        out));
+            .forEach(point ->
+                write(
+                    point.values(),
+                    metric.attempt(),
+                    point.step(),
+                    Instant.ofEpochMilli(point.at()),
+                    out));
       }
       Metric.WorkerLoad load = iteration.load();
       if (load != null) {

@@ -47,9 +47,8 @@ final class RunItemsView extends ScrollPane {
         selection.guard(
             BackgroundTask.unlisted(run.runId(), progress -> load(run))
                 .onSuccess(this::fill)
-                .onFailure(
-                    failure ->
-                        items.setNote(FailureMessage.of(context.texts(), failure).happened()))));
+                .onFailure(failure ->
+                    items.setNote(FailureMessage.of(context.texts(), failure).happened()))));
   }
 
   private Loaded load(RunView run) {

@@ -156,13 +156,12 @@ record RunKeyFigures(
   private KeyFigure finalScore(ScoreTexts scores, RunResult result) {
     EstimateTexts words = new EstimateTexts(texts);
     return EstimateTexts.of(run)
-        .map(
-            estimate ->
-                new KeyFigure(
-                    words.verdict().marked(estimate, scores.get("expected")),
-                    words.value(estimate),
-                    LabelPresenters.of(LabelType.kindOf(estimate.score().metric()))
-                        .reference(texts, estimate)))
+        .map(estimate ->
+            new KeyFigure(
+                words.verdict().marked(estimate, scores.get("expected")),
+                words.value(estimate),
+                LabelPresenters.of(LabelType.kindOf(estimate.score().metric()))
+                    .reference(texts, estimate)))
         .orElseGet(() -> new KeyFigure(scores.get("test"), scores.value(result.testScore()), ""));
   }
 
@@ -249,7 +248,7 @@ record RunKeyFigures(
   private KeyFigure attempt() {
     long lost = run.attempts().stream().filter(AttemptView::wasLost).count();
     List<AttemptView> attempts = run.attempts();
-    String worker = attempts.isEmpty() ? null : attempts.get(attempts.size() - 1).worker();
+    String worker = attempts.isEmpty() ? null : attempts.getLast().worker();
     String caption =
         lost > 0
             ? texts.get("run.figure.lost", lost)

@@ -92,11 +92,10 @@ public final class RunViewModel implements AutoCloseable {
           // A list has neither the files nor the settings of a script.
           .filter(
               now -> !now.equals(summary) || (now.script() != null && !now.state().isTerminal()))
-          .ifPresent(
-              now -> {
-                summary = now;
-                load();
-              });
+          .ifPresent(now -> {
+            summary = now;
+            load();
+          });
     }
   }
 
@@ -111,19 +110,17 @@ public final class RunViewModel implements AutoCloseable {
     context.start(
         selection.guard(
             BackgroundTask.unlisted(id, progress -> context.client().runs().find(id))
-                .onSuccess(
-                    loaded -> {
-                      loading = false;
-                      showRun(loaded);
-                      if (summary != null && !summary.equals(from)) {
-                        load();
-                      }
-                    })
-                .onFailure(
-                    failure -> {
-                      loading = false;
-                      loadFailed(from, failure);
-                    })));
+                .onSuccess(loaded -> {
+                  loading = false;
+                  showRun(loaded);
+                  if (summary != null && !summary.equals(from)) {
+                    load();
+                  }
+                })
+                .onFailure(failure -> {
+                  loading = false;
+                  loadFailed(from, failure);
+                })));
   }
 
   /** Reports only the first failure; the next update of the run list retries. */

@@ -80,12 +80,11 @@ final class RunViews extends VBox implements AutoCloseable {
     // The fields appear only when the model has said what it takes.
     tryPane
         .getChildrenUnmodifiable()
-        .addListener(
-            (Observable parts) -> {
-              if (tryTab.isSelected() && !tryPane.isFocusWithin()) {
-                openTry();
-              }
-            });
+        .addListener((Observable parts) -> {
+          if (tryTab.isSelected() && !tryPane.isFocusWithin()) {
+            openTry();
+          }
+        });
     showResult = Buttons.small(texts.get("run.showResult"), this::openResult);
     showResult.setId("run-show-result");
     showResult.getStyleClass().add("primary");

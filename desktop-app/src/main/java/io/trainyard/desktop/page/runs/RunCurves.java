@@ -125,12 +125,11 @@ final class RunCurves {
     RunView run = next.run;
     tasks.start(
         BackgroundTask.unlisted(run.runId(), progress -> load(run))
-            .onSuccess(
-                loaded -> {
-                  next.telemetry.set(loaded);
-                  next.loadedFor = run;
-                  loadEnded(next);
-                })
+            .onSuccess(loaded -> {
+              next.telemetry.set(loaded);
+              next.loadedFor = run;
+              loadEnded(next);
+            })
             // The table is complete without the curve; the next update of the row tries again.
             .onFailure(failure -> loadEnded(next)));
   }

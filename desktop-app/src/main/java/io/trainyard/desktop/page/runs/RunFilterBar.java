@@ -41,32 +41,28 @@ final class RunFilterBar extends FlowPane {
     this.runTexts = new RunTexts(texts);
     this.onChange = onChange;
     state =
-        chip(
-            () ->
-                items(
-                    Stream.of(DisplayedState.values()), runTexts::state, v -> filter.withState(v)));
+        chip(() ->
+            items(Stream.of(DisplayedState.values()), runTexts::state, v -> filter.withState(v)));
     model = chip(this::modelItems);
     dataset =
-        chip(
-            () ->
-                items(
-                    snapshot.get().runs().stream()
-                        .map(snapshot.get().datasets()::of)
-                        .filter(name -> !name.isEmpty())
-                        .distinct()
-                        .sorted(),
-                    name -> name,
-                    v -> filter.withDataset(v)));
+        chip(() ->
+            items(
+                snapshot.get().runs().stream()
+                    .map(snapshot.get().datasets()::of)
+                    .filter(name -> !name.isEmpty())
+                    .distinct()
+                    .sorted(),
+                name -> name,
+                v -> filter.withDataset(v)));
     tag =
-        chip(
-            () ->
-                items(
-                    snapshot.get().runs().stream()
-                        .flatMap(run -> run.tags().stream())
-                        .distinct()
-                        .sorted(),
-                    name -> name,
-                    v -> filter.withTag(v)));
+        chip(() ->
+            items(
+                snapshot.get().runs().stream()
+                    .flatMap(run -> run.tags().stream())
+                    .distinct()
+                    .sorted(),
+                name -> name,
+                v -> filter.withTag(v)));
     archived = chip(this::archivedItems);
     text.setPromptText(texts.get("runs.filterText"));
     text.setAccessibleText(texts.get("runs.filterText"));

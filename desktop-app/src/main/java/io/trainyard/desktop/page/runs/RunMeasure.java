@@ -75,11 +75,10 @@ record RunMeasure(
     Stream<RunMeasure> scores =
         metrics
             .filter(metric -> metric != ScoreMetric.LOSS)
-            .map(
-                metric ->
-                    shared
-                        ? ofScore(texts, metric)
-                        : ofTest(new ScoreTexts(texts, metric), result -> tested(result, metric)));
+            .map(metric ->
+                shared
+                    ? ofScore(texts, metric)
+                    : ofTest(new ScoreTexts(texts, metric), result -> tested(result, metric)));
     return Stream.concat(scores, common(texts)).toList();
   }
 

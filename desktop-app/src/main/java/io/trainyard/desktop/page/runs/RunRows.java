@@ -148,13 +148,12 @@ final class RunRows {
     RunRow row = new RunRow(entry);
     byId.put(entry.id(), row);
     row.checked()
-        .addListener(
-            (o, before, now) -> {
-              checkedRows += now ? 1 : -1;
-              if (!checkingAll) {
-                checkChanges.set(checkChanges.get() + 1);
-              }
-            });
+        .addListener((o, before, now) -> {
+          checkedRows += now ? 1 : -1;
+          if (!checkingAll) {
+            checkChanges.set(checkChanges.get() + 1);
+          }
+        });
     return row;
   }
 

@@ -175,11 +175,10 @@ public final class RunsPage extends Page {
         .getSelectedItems()
         .addListener((ListChangeListener<RunRow>) change -> selectionChanged());
     rows.checkChanges().addListener((o, before, now) -> selectionChanged());
-    table.onSorted(
-        () -> {
-          savePreferences();
-          content.update();
-        });
+    table.onSorted(() -> {
+      savePreferences();
+      content.update();
+    });
     node.widthProperty()
         .addListener((o, before, now) -> content.arrange(now.doubleValue() >= WIDE));
     selectionChanged();
@@ -299,12 +298,11 @@ public final class RunsPage extends Page {
   private void loadLabels() {
     context.start(
         BackgroundTask.unlisted(VIEW, progress -> new ModelApi(context.connection()).list())
-            .onSuccess(
-                models -> {
-                  labels.clear();
-                  models.forEach(model -> labels.put(model.runId(), model.labels()));
-                  table.refresh();
-                })
+            .onSuccess(models -> {
+              labels.clear();
+              models.forEach(model -> labels.put(model.runId(), model.labels()));
+              table.refresh();
+            })
             .orLog("The labels of the models are not shown"));
   }
 

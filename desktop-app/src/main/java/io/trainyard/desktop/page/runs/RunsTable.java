@@ -119,15 +119,14 @@ final class RunsTable extends TableView<RunRow> {
   private static TableRow<RunRow> row(
       Consumer<RunRow> open, Function<RunRow, List<MenuItem>> menu) {
     TableRow<RunRow> row = new TableRow<>();
-    row.setOnMouseClicked(
-        event -> {
-          if (event.getButton() == MouseButton.PRIMARY
-              && !event.isShortcutDown()
-              && !event.isShiftDown()
-              && !row.isEmpty()) {
-            open.accept(row.getItem());
-          }
-        });
+    row.setOnMouseClicked(event -> {
+      if (event.getButton() == MouseButton.PRIMARY
+          && !event.isShortcutDown()
+          && !event.isShiftDown()
+          && !row.isEmpty()) {
+        open.accept(row.getItem());
+      }
+    });
     ContextMenu popup = new ContextMenu(new MenuItem(""));
     popup.setOnShowing(event -> popup.getItems().setAll(menu.apply(row.getItem())));
     row.emptyProperty().addListener((o, before, now) -> row.setContextMenu(now ? null : popup));
@@ -139,19 +138,17 @@ final class RunsTable extends TableView<RunRow> {
     return getColumns().stream()
         .filter(column -> !column.getText().isEmpty())
         .filter(column -> !column.getId().equals(RunsTableColumns.OWNER))
-        .map(
-            column -> {
-              CheckMenuItem item = new CheckMenuItem(column.getText());
-              item.selectedProperty().bindBidirectional(column.visibleProperty());
-              item.setOnAction(
-                  event -> {
-                    automatic.remove(column.getId());
-                    wanted.add(column.getId());
-                    fit();
-                    onChange.run();
-                  });
-              return (MenuItem) item;
-            })
+        .map(column -> {
+          CheckMenuItem item = new CheckMenuItem(column.getText());
+          item.selectedProperty().bindBidirectional(column.visibleProperty());
+          item.setOnAction(event -> {
+            automatic.remove(column.getId());
+            wanted.add(column.getId());
+            fit();
+            onChange.run();
+          });
+          return (MenuItem) item;
+        })
         .toList();
   }
 

@@ -147,15 +147,13 @@ final class NewSearchForm extends ScrollPane {
     String before = form.dataset().get();
     context.start(
         BackgroundTask.unlisted(texts.get("search.dataset"), progress -> api.datasets())
-            .onSuccess(
-                stored ->
-                    newest
-                        .next(stored, context.snapshot().me())
-                        .filter(name -> before.equals(form.dataset().get()))
-                        .ifPresent(this::select))
-            .onFailure(
-                failure ->
-                    datasetField.show(Optional.empty(), texts.get("training.datasetsUnknown"))));
+            .onSuccess(stored ->
+                newest
+                    .next(stored, context.snapshot().me())
+                    .filter(name -> before.equals(form.dataset().get()))
+                    .ifPresent(this::select))
+            .onFailure(failure ->
+                datasetField.show(Optional.empty(), texts.get("training.datasetsUnknown"))));
   }
 
   private void select(String name) {
@@ -237,9 +235,8 @@ final class NewSearchForm extends ScrollPane {
     ModelOption chosen = form.model().get();
     return chosen.pretrained()
         ? form.encoder()
-            .map(
-                encoder ->
-                    texts.modelNames().of(form.label(), chosen.type(), encoder.key(), false, false))
+            .map(encoder ->
+                texts.modelNames().of(form.label(), chosen.type(), encoder.key(), false, false))
             .orElse("")
         : chosen.type().label(texts.locale());
   }
@@ -281,11 +278,10 @@ final class NewSearchForm extends ScrollPane {
                     texts.get("search.start"), progress -> api.submit(confirmed(request, time)))
                 .onSuccess(this::started)
                 .onFailure(this::failed))
-        .onEnd(
-            () -> {
-              sending = false;
-              updateStart();
-            });
+        .onEnd(() -> {
+          sending = false;
+          updateStart();
+        });
   }
 
   private void started(SearchView search) {

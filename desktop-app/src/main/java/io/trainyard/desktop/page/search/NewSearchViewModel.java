@@ -287,11 +287,9 @@ final class NewSearchViewModel {
   private Optional<String> faultyField() {
     return Optional.ofNullable(problem.get())
         .map(Problem::field)
-        .map(
-            named ->
-                HyperparameterCatalog.find(named).map(HyperparameterDefinition::key).orElse(named))
-        .filter(
-            field ->
-                FIELDS.contains(field) || varied.stream().anyMatch(row -> row.key().equals(field)));
+        .map(named ->
+            HyperparameterCatalog.find(named).map(HyperparameterDefinition::key).orElse(named))
+        .filter(field ->
+            FIELDS.contains(field) || varied.stream().anyMatch(row -> row.key().equals(field)));
   }
 }

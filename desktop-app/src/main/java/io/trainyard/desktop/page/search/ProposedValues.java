@@ -78,13 +78,12 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
   /** Half as many units, the default and twice as many: {@code 64/128/256}. */
   private static String smallerAndLarger(Object units) {
     return Stream.of(0.5, 1.0, 2.0)
-        .map(
-            factor ->
-                ((List<?>) units)
-                    .stream()
-                        .map(number -> Math.round(((Integer) number) * factor))
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(",")))
+        .map(factor ->
+            ((List<?>) units)
+                .stream()
+                    .map(number -> Math.round(((Integer) number) * factor))
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(",")))
         .collect(Collectors.joining("/"));
   }
 }

@@ -43,11 +43,10 @@ record SearchTexts(Translations texts) {
   /** The values of all varied hyperparameters in one line. */
   String settings(Map<String, Object> settings) {
     return settings.entrySet().stream()
-        .map(
-            setting ->
-                hyperparameter(setting.getKey())
-                    + " "
-                    + HyperparameterTexts.brief(value(setting.getValue())))
+        .map(setting ->
+            hyperparameter(setting.getKey())
+                + " "
+                + HyperparameterTexts.brief(value(setting.getValue())))
         .map(setting -> setting.replace(' ', NO_BREAK_SPACE))
         .collect(Collectors.joining("  ·  "));
   }

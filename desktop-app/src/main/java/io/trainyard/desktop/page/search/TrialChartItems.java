@@ -45,9 +45,8 @@ final class TrialChartItems {
   /** The keys of the varied hyperparameters, as trials have them. */
   static List<String> keys(SearchView search) {
     return search.space().keySet().stream()
-        .map(
-            name ->
-                HyperparameterCatalog.find(name).map(HyperparameterDefinition::key).orElse(name))
+        .map(name ->
+            HyperparameterCatalog.find(name).map(HyperparameterDefinition::key).orElse(name))
         .toList();
   }
 

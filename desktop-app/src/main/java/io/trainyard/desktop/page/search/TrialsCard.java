@@ -83,13 +83,12 @@ final class TrialsCard extends VBox {
     ToggleButton tab = Buttons.toggle("view-" + view, texts.get("search.view." + view));
     tab.setToggleGroup(group);
 
-    tab.setOnAction(
-        event -> {
-          tab.setSelected(true);
-          tools.getChildren().setAll(viewTools);
-          getChildren().removeAll(table, parallel, scatter);
-          getChildren().add(content);
-        });
+    tab.setOnAction(event -> {
+      tab.setSelected(true);
+      tools.getChildren().setAll(viewTools);
+      getChildren().removeAll(table, parallel, scatter);
+      getChildren().add(content);
+    });
     VBox.setVgrow(content, Priority.ALWAYS);
     tabs.getChildren().add(tab);
     return tab;

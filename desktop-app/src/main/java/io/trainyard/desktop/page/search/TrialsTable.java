@@ -69,12 +69,11 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
 
   private static TableRow<ObjectProperty<TrialView>> row(Consumer<String> open) {
     TableRow<ObjectProperty<TrialView>> row = new TableRow<>();
-    row.setOnMouseClicked(
-        event -> {
-          if (event.getButton() == MouseButton.PRIMARY && !row.isEmpty()) {
-            open.accept(row.getItem().get().runId());
-          }
-        });
+    row.setOnMouseClicked(event -> {
+      if (event.getButton() == MouseButton.PRIMARY && !row.isEmpty()) {
+        open.accept(row.getItem().get().runId());
+      }
+    });
     return row;
   }
 

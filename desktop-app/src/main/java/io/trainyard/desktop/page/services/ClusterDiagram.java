@@ -126,7 +126,7 @@ final class ClusterDiagram extends Pane {
   @Override
   protected double computePrefHeight(double width) {
     List<Line> lines = lines(width < 0 ? getWidth() : width);
-    return lines.isEmpty() ? 0 : bottom(lines.get(lines.size() - 1));
+    return lines.isEmpty() ? 0 : bottom(lines.getLast());
   }
 
   private static double bottom(Line line) {

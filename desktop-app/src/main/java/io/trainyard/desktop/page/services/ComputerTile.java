@@ -167,13 +167,12 @@ final class ComputerTile extends VBox {
     if (cores.getItems().isEmpty()) {
       int step = (computer.cores() + MAX_CHOICES - 1) / MAX_CHOICES;
       IntStream.iterate(computer.cores(), count -> count > 0, count -> count - step)
-          .forEach(
-              count ->
-                  cores
-                      .getItems()
-                      .add(
-                          Buttons.menuItem(
-                              texts.get("computers.cores", count), () -> actions.limit(count))));
+          .forEach(count ->
+              cores
+                  .getItems()
+                  .add(
+                      Buttons.menuItem(
+                          texts.get("computers.cores", count), () -> actions.limit(count))));
     }
   }
 }

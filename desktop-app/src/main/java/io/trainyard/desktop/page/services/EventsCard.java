@@ -35,12 +35,11 @@ final class EventsCard extends TitledCard {
     this.context = context;
     this.texts = context.texts();
     lines.setId("events");
-    more.setOnAction(
-        event -> {
-          all = !all;
-          draw();
-          poll();
-        });
+    more.setOnAction(event -> {
+      all = !all;
+      draw();
+      poll();
+    });
     withAction(more);
     getChildren().add(lines);
     setMinHeight(USE_PREF_SIZE);

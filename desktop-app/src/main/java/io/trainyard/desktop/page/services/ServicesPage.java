@@ -302,22 +302,20 @@ public final class ServicesPage extends Page {
         BackgroundTask.unlisted(
                 texts.get("services.title"),
                 progress -> new MonitoringFacts(MonitoringLinks.find(at), CacheHitRate.of(at)))
-            .onSuccess(
-                facts -> {
-                  links.show(facts.pages());
-                  cacheHits = facts.hits();
-                })
+            .onSuccess(facts -> {
+              links.show(facts.pages());
+              cacheHits = facts.hits();
+            })
             .onFailure(failure -> links.show(List.of())));
   }
 
   private void loadLocalStatus() {
     context.start(
         BackgroundTask.unlisted(texts.get("services.title"), progress -> localCluster.status())
-            .onSuccess(
-                now -> {
-                  status = now.orElse(null);
-                  refresh();
-                })
+            .onSuccess(now -> {
+              status = now.orElse(null);
+              refresh();
+            })
             .onFailure(failure -> status = null));
   }
 

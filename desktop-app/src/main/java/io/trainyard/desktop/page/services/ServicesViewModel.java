@@ -200,9 +200,8 @@ record ServicesViewModel(
     KafkaStatus kafka = snapshot.kafka();
     if (kind == ServiceKind.KAFKA && kafka != null && !kafka.brokers().isEmpty()) {
       return kafka.brokers().stream()
-          .map(
-              broker ->
-                  new ServiceSummary("kafka-" + broker.id(), broker.address(), tone, word, facts))
+          .map(broker ->
+              new ServiceSummary("kafka-" + broker.id(), broker.address(), tone, word, facts))
           .toList();
     }
     return List.of(new ServiceSummary(dependency.name(), "", tone, word, facts));
@@ -252,11 +251,10 @@ record ServicesViewModel(
     return Optional.ofNullable(worker.run())
         .map(RunProgress::threads)
         .map(count -> texts.get("services.threads", count))
-        .or(
-            () ->
-                Optional.ofNullable(worker.computer())
-                    .map(Computer::threads)
-                    .map(count -> texts.get("services.threadLimit", count)));
+        .or(() ->
+            Optional.ofNullable(worker.computer())
+                .map(Computer::threads)
+                .map(count -> texts.get("services.threadLimit", count)));
   }
 
   /** Where the worker runs, if the cluster has several computers. */

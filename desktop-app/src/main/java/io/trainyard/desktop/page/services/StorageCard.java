@@ -109,14 +109,13 @@ final class StorageCard extends TitledCard {
         .getChildren()
         .setAll(
             now.sizes().parts().entrySet().stream()
-                .map(
-                    part ->
-                        line(
-                            part.getKey() == HomeStorage.Part.DATABASES && !now.detailed()
-                                ? "ALL_DATA"
-                                : part.getKey().name(),
-                            part.getValue(),
-                            total))
+                .map(part ->
+                    line(
+                        part.getKey() == HomeStorage.Part.DATABASES && !now.detailed()
+                            ? "ALL_DATA"
+                            : part.getKey().name(),
+                        part.getValue(),
+                        total))
                 .toList());
     deleteFormer.setVisible(now.sizes().former() > 0);
     free.setDisable(freeable == 0);

@@ -103,13 +103,12 @@ final class ClustersCard extends TitledCard {
   private void forget(SavedCluster saved) {
     context
         .preferences()
-        .change(
-            now -> {
-              List<SavedCluster> others = new ArrayList<>(now.clusters());
-              others.remove(saved);
-              boolean used = saved.name().equals(now.cluster());
-              return now.withClusters(others, used ? null : now.cluster());
-            });
+        .change(now -> {
+          List<SavedCluster> others = new ArrayList<>(now.clusters());
+          others.remove(saved);
+          boolean used = saved.name().equals(now.cluster());
+          return now.withClusters(others, used ? null : now.cluster());
+        });
   }
 
   /** Connects with the token first and saves the cluster only if it responds. */

@@ -64,11 +64,10 @@ public final class SettingsPage extends Page {
       ToggleButton button = Buttons.toggle("theme-" + word, texts.get("settings.theme." + word));
       button.setToggleGroup(group);
       button.setSelected(context.activeTheme().theme().get() == theme);
-      button.setOnAction(
-          event -> {
-            button.setSelected(true);
-            context.preferences().change(settings -> settings.withTheme(theme));
-          });
+      button.setOnAction(event -> {
+        button.setSelected(true);
+        context.preferences().change(settings -> settings.withTheme(theme));
+      });
       buttons.getChildren().add(button);
     }
     return buttons;
@@ -81,9 +80,8 @@ public final class SettingsPage extends Page {
     choice.setId("language");
     choice.setAccessibleText(texts.get("settings.language"));
     choice.setConverter(new ChoiceNames<>(Language::ownName));
-    choice.setOnAction(
-        event ->
-            context.preferences().change(settings -> settings.withLanguage(choice.getValue())));
+    choice.setOnAction(event ->
+        context.preferences().change(settings -> settings.withLanguage(choice.getValue())));
     return choice;
   }
 
@@ -96,12 +94,11 @@ public final class SettingsPage extends Page {
     var value = LabelFactory.muted(texts.get("settings.perSecond", now.chartsPerSecond()));
     slider
         .valueProperty()
-        .addListener(
-            (o, before, moved) -> {
-              int times = (int) Math.round(moved.doubleValue());
-              value.setText(texts.get("settings.perSecond", times));
-              context.preferences().change(settings -> settings.withChartsPerSecond(times));
-            });
+        .addListener((o, before, moved) -> {
+          int times = (int) Math.round(moved.doubleValue());
+          value.setText(texts.get("settings.perSecond", times));
+          context.preferences().change(settings -> settings.withChartsPerSecond(times));
+        });
     return LabelFactory.line(12, slider, value);
   }
 

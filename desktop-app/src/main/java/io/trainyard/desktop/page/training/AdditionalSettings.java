@@ -117,11 +117,10 @@ final class AdditionalSettings {
   private List<HyperparameterDefinition<?>> findOffered(ModelOption model) {
     List<HyperparameterDefinition<?>> applicable = options.applicableTo(model, method(model));
     return HyperparameterCatalog.additional().stream()
-        .filter(
-            definition ->
-                definition == HyperparameterCatalog.FINE_TUNE
-                    ? canFineTune(model)
-                    : applicable.contains(definition) || isInherited(definition, model))
+        .filter(definition ->
+            definition == HyperparameterCatalog.FINE_TUNE
+                ? canFineTune(model)
+                : applicable.contains(definition) || isInherited(definition, model))
         .toList();
   }
 
@@ -170,11 +169,10 @@ final class AdditionalSettings {
 
   private StringProperty newInput() {
     StringProperty input = new SimpleStringProperty("");
-    input.addListener(
-        (o, before, now) -> {
-          offered.clear();
-          edits.set(edits.get() + 1);
-        });
+    input.addListener((o, before, now) -> {
+      offered.clear();
+      edits.set(edits.get() + 1);
+    });
     return input;
   }
 

@@ -101,9 +101,8 @@ final class AdditionalSettingsSection extends VBox {
             .toList();
     List<?> defaults =
         offered.stream()
-            .map(
-                definition ->
-                    List.of(settings.usual(definition, model), settings.options(definition, model)))
+            .map(definition ->
+                List.of(settings.usual(definition, model), settings.options(definition, model)))
             .toList();
     if (!model.equals(shownFor) || !offered.equals(shown) || !defaults.equals(shownDefaults)) {
       shownDefaults = defaults;

@@ -74,11 +74,10 @@ final class DatasetChoice extends HBox {
     box.getItems().setAll(TaskRequest.DEFAULT_DATASET);
     box.valueProperty().bindBidirectional(form.dataset());
     form.dataset()
-        .addListener(
-            (o, before, now) -> {
-              settled = true;
-              loadDefaults();
-            });
+        .addListener((o, before, now) -> {
+          settled = true;
+          loadDefaults();
+        });
   }
 
   /** Why the master recommends the selected model. */
@@ -94,9 +93,8 @@ final class DatasetChoice extends HBox {
   Optional<DatasetView> chosen() {
     String name = form.dataset().get();
     return stored.stream()
-        .filter(
-            dataset ->
-                dataset.hasName(name) || List.of(dataset.pinnedName(), dataset.id()).contains(name))
+        .filter(dataset ->
+            dataset.hasName(name) || List.of(dataset.pinnedName(), dataset.id()).contains(name))
         .findFirst();
   }
 
@@ -161,11 +159,10 @@ final class DatasetChoice extends HBox {
         selection.guard(
             BackgroundTask.unlisted(id, progress -> api.defaults(id))
                 .onSuccess(defaults -> useDefaults(dataset.get(), defaults))
-                .onFailure(
-                    failure -> {
-                      defaultsFailed = true;
-                      useUsualDefaults();
-                    })));
+                .onFailure(failure -> {
+                  defaultsFailed = true;
+                  useUsualDefaults();
+                })));
   }
 
   /** The master knows the settings that apply to MNIST before it has stored it. */
@@ -174,11 +171,10 @@ final class DatasetChoice extends HBox {
       context.start(
           selection.guard(
               BackgroundTask.unlisted(name, progress -> api.defaults(name))
-                  .onSuccess(
-                      defaults -> {
-                        form.useDefaults(ModelOptions.ofPlanned(defaults), 0);
-                        onChange.run();
-                      })
+                  .onSuccess(defaults -> {
+                    form.useDefaults(ModelOptions.ofPlanned(defaults), 0);
+                    onChange.run();
+                  })
                   .onFailure(failure -> useUsualDefaults())));
     }
   }

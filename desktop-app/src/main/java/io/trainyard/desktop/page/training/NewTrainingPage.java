@@ -175,10 +175,9 @@ public final class NewTrainingPage extends Page {
     return form.parent()
         .map(RunView::name)
         .map(original -> RunNames.ofClone(original, names.stream()))
-        .orElseGet(
-            () ->
-                RunNames.next(
-                    form.dataset().get(), model.kind(form.options().label()), names.stream()));
+        .orElseGet(() ->
+            RunNames.next(
+                form.dataset().get(), model.kind(form.options().label()), names.stream()));
   }
 
   private void updateButtons() {
@@ -218,11 +217,10 @@ public final class NewTrainingPage extends Page {
   private void startRun(BlockingWork<String> submission) {
     send(
         BackgroundTask.of(texts.get("training.starting"), submission)
-            .onSuccess(
-                runId -> {
-                  resetForm();
-                  context.navigation().openRun(runId);
-                })
+            .onSuccess(runId -> {
+              resetForm();
+              context.navigation().openRun(runId);
+            })
             .onFailure(this::failed));
   }
 
@@ -231,19 +229,16 @@ public final class NewTrainingPage extends Page {
     String tag = "race-" + Long.toString(context.clock().millis() / 1000 % 1_000_000);
     Map<ModelOption, TaskRequest> requests = new LinkedHashMap<>();
     form.racers()
-        .forEach(
-            model ->
-                requests.put(
-                    model,
-                    form.requests()
-                        .raceRequest(model, suggestedName(model, requests.values()), tag)));
+        .forEach(model ->
+            requests.put(
+                model,
+                form.requests().raceRequest(model, suggestedName(model, requests.values()), tag)));
     send(
         BackgroundTask.of(texts.get("training.starting"), progress -> starter.submitAll(requests))
-            .onSuccess(
-                ids -> {
-                  resetForm();
-                  context.navigation().compare(ids);
-                })
+            .onSuccess(ids -> {
+              resetForm();
+              context.navigation().compare(ids);
+            })
             .onFailure(this::failed));
   }
 

@@ -136,9 +136,8 @@ final class NewTrainingViewModel {
     Hyperparameters best = options.defaultsOf(option);
     return isRecommended(option)
         && additional.offered(option).stream()
-            .allMatch(
-                setting ->
-                    additional.value(setting, option).equals(best.get(setting, option.type())));
+            .allMatch(setting ->
+                additional.value(setting, option).equals(best.get(setting, option.type())));
   }
 
   /** Why the master recommends the selected model and encoder; empty if it recommends others. */
@@ -146,10 +145,9 @@ final class NewTrainingViewModel {
     return Optional.ofNullable(options.recommendation())
         .filter(best -> clone == null && isRecommended(model.get()))
         .filter(best -> Encoder.of(best.hyperparameters()).equals(additional.encoder(model.get())))
-        .flatMap(
-            best ->
-                new ChangedSettings(additional.changed(model.get()).keySet(), !hasDefaultSettings())
-                    .stillValid(best.choice()));
+        .flatMap(best ->
+            new ChangedSettings(additional.changed(model.get()).keySet(), !hasDefaultSettings())
+                .stillValid(best.choice()));
   }
 
   private boolean hasDefaultSettings() {

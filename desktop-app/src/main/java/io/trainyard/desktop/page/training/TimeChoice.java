@@ -48,11 +48,10 @@ final class TimeChoice extends HBox {
 
   private void addButton(String word) {
     ToggleButton button = Buttons.toggle("time-" + word, "");
-    button.setOnAction(
-        event -> {
-          button.setSelected(true);
-          typed.set(word.equals(TimeText.STANDARD) ? "" : word);
-        });
+    button.setOnAction(event -> {
+      button.setSelected(true);
+      typed.set(word.equals(TimeText.STANDARD) ? "" : word);
+    });
     Nodes.fillWidth(button);
     Nodes.collapseIfHidden(button);
     buttons.put(word, button);
@@ -73,17 +72,16 @@ final class TimeChoice extends HBox {
         networks.withTime(TimeText.BEST).filter(NetworkPreview::hasTimeBudget).isPresent();
     setVisible(form.additional().offersTime(model) && (applies || !typed.get().isEmpty()));
     String chosen = typed.get().isBlank() ? TimeText.STANDARD : typed.get();
-    buttons.forEach(
-        (word, button) -> {
-          Optional<NetworkPreview> preview =
-              networks
-                  .withTime(word)
-                  .filter(run -> word.equals(TimeText.STANDARD) || run.hasTimeBudget());
-          button.setSelected(word.equals(chosen));
-          button.setVisible(
-              preview.isPresent() || word.equals(chosen) || word.equals(TimeText.STANDARD));
-          button.setText(texts.get("training.budget." + word, preview.map(this::time).orElse("")));
-        });
+    buttons.forEach((word, button) -> {
+      Optional<NetworkPreview> preview =
+          networks
+              .withTime(word)
+              .filter(run -> word.equals(TimeText.STANDARD) || run.hasTimeBudget());
+      button.setSelected(word.equals(chosen));
+      button.setVisible(
+          preview.isPresent() || word.equals(chosen) || word.equals(TimeText.STANDARD));
+      button.setText(texts.get("training.budget." + word, preview.map(this::time).orElse("")));
+    });
     showOwn(model);
   }
 

@@ -38,11 +38,10 @@ record TrainingOutlook(
     ModelOption model = form.model().get();
     form.additional()
         .encoder(model)
-        .map(
-            encoder ->
-                texts.get(
-                    encoder.forecasts() ? "training.will.forecast" : "training.will.encode",
-                    encoder.key()))
+        .map(encoder ->
+            texts.get(
+                encoder.forecasts() ? "training.will.forecast" : "training.will.encode",
+                encoder.key()))
         .ifPresent(steps::add);
     if (form.additional().fineTunes(model)) {
       steps.add(texts.get("training.will.fineTune"));
@@ -76,11 +75,10 @@ record TrainingOutlook(
   private Optional<String> iterationsStep() {
     return form.iterationsPerEpoch()
         .filter(each -> form.epochsError().isEmpty())
-        .map(
-            each ->
-                texts.get(
-                    stopsEarly() ? "training.will.stop" : "training.will.learn",
-                    each * Integer.parseInt(form.epochs().get().strip())));
+        .map(each ->
+            texts.get(
+                stopsEarly() ? "training.will.stop" : "training.will.learn",
+                each * Integer.parseInt(form.epochs().get().strip())));
   }
 
   private boolean stopsEarly() {

@@ -55,13 +55,11 @@ record TrainingStarter(PageContext context) {
 
   /** Submits one run for each model, or none if one does not fit, and returns their ids. */
   List<String> submitAll(Map<ModelOption, TaskRequest> requests) {
-    requests.forEach(
-        (model, request) ->
-            refusal(model.type(), request)
-                .ifPresent(
-                    refusal -> {
-                      throw refusal;
-                    }));
+    requests.forEach((model, request) ->
+        refusal(model.type(), request)
+            .ifPresent(refusal -> {
+              throw refusal;
+            }));
     Duration all =
         requests.entrySet().stream()
             .map(run -> new RunStarter(context).timeOf(run.getKey().type(), run.getValue()))

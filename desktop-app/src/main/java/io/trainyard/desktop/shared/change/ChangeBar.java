@@ -111,9 +111,8 @@ public final class ChangeBar extends VBox {
         changed
             ? texts.get("change.unsaved", words.of(draft.summary()))
             : untrained
-                .map(
-                    version ->
-                        texts.get("change.untrained", version.versionNumber(), words.of(version)))
+                .map(version ->
+                    texts.get("change.untrained", version.versionNumber(), words.of(version)))
                 .orElse(texts.get("change.none")));
     undo.setDisable(!changes.canUndo());
     discard.setVisible(changed);
@@ -150,10 +149,9 @@ public final class ChangeBar extends VBox {
     boolean trained =
         changes.context().snapshot().ownRuns().stream()
             .filter(run -> run.result() != null || !run.state().isTerminal())
-            .anyMatch(
-                run ->
-                    newest.id().equals(run.datasetId())
-                        || newest.versionName().equals(run.work().subject()));
+            .anyMatch(run ->
+                newest.id().equals(run.datasetId())
+                    || newest.versionName().equals(run.work().subject()));
     return Optional.of(newest).filter(any -> !trained && changes.runId().isPresent());
   }
 

@@ -60,10 +60,9 @@ record ChangeTexts(Translations texts) {
   String keys(Map<String, String> byDigit, Stream<String> others) {
     Stream<String> digits =
         byDigit.entrySet().stream()
-            .map(
-                key ->
-                    key.getKey()
-                        + (key.getKey().equals(key.getValue()) ? "" : "\u00a0" + key.getValue()));
+            .map(key ->
+                key.getKey()
+                    + (key.getKey().equals(key.getValue()) ? "" : "\u00a0" + key.getValue()));
     return texts.get(
         "change.keys",
         Stream.concat(others.map(texts::get), digits).collect(Collectors.joining(" · ")));

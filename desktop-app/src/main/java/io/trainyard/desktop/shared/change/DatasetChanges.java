@@ -169,10 +169,9 @@ public final class DatasetChanges implements AutoCloseable {
   public String withUnsavedChanges(String dataset) {
     List<String> ids = lastLoaded.stream().map(DatasetView::id).toList();
     return ids.stream()
-        .filter(
-            id ->
-                ids.contains(dataset)
-                    && (stored(id).changesAnything() || (id.equals(datasetId) && canUndo())))
+        .filter(id ->
+            ids.contains(dataset)
+                && (stored(id).changesAnything() || (id.equals(datasetId) && canUndo())))
         .findFirst()
         .orElse(dataset);
   }
@@ -214,13 +213,11 @@ public final class DatasetChanges implements AutoCloseable {
     Optional<DatasetView> shown =
         all.stream().filter(dataset -> dataset.id().equals(asked)).findFirst();
     Runnable rest =
-        selection.guardAction(
-            () -> {
-              limit.set(
-                  shown.flatMap(dataset -> ReasonTexts.of(context.texts(), allowed(dataset))));
-              settle();
-              then.run();
-            });
+        selection.guardAction(() -> {
+          limit.set(shown.flatMap(dataset -> ReasonTexts.of(context.texts(), allowed(dataset))));
+          settle();
+          then.run();
+        });
     // A listener may open another version.
     versions.set(
         shown

@@ -96,9 +96,8 @@ public record Draft(
             .distinct()
             .limit(maxFiles)
             .collect(Collectors.toSet());
-    return only(
-        decision ->
-            !decision.adds() || decision.subject().path().map(files::contains).orElse(true));
+    return only(decision ->
+        !decision.adds() || decision.subject().path().map(files::contains).orElse(true));
   }
 
   /** What stays with this version after saving: changes to its items that were made meanwhile. */
@@ -116,15 +115,13 @@ public record Draft(
             Stream.concat(next.unlabelled.stream(), unlabelled.stream()).toList())
         .with(
             decisions.values().stream()
-                .map(
-                    decision ->
-                        decision.adds() && sent.has(decision)
-                            ? decision.with(Decision.Action.SAVED)
-                            : decision)
-                .filter(
-                    decision ->
-                        decision.adds()
-                            || files.contains(Objects.toString(decision.subject().file(), "")))
+                .map(decision ->
+                    decision.adds() && sent.has(decision)
+                        ? decision.with(Decision.Action.SAVED)
+                        : decision)
+                .filter(decision ->
+                    decision.adds()
+                        || files.contains(Objects.toString(decision.subject().file(), "")))
                 .toList());
   }
 

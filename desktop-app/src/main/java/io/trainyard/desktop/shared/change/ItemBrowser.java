@@ -73,11 +73,10 @@ public final class ItemBrowser extends VBox {
     only.getItems()
         .setAll(List.of(Optional.empty(), Optional.of(Only.MISTAKES), Optional.of(Only.DOUBTFUL)));
     only.setConverter(
-        new ChoiceNames<>(
-            choice ->
-                texts.get(
-                    "change.items.only."
-                        + choice.map(Only::name).orElse("ALL").toLowerCase(Locale.ROOT))));
+        new ChoiceNames<>(choice ->
+            texts.get(
+                "change.items.only."
+                    + choice.map(Only::name).orElse("ALL").toLowerCase(Locale.ROOT))));
     only.setAccessibleText(texts.get("change.items"));
     only.getStyleClass().add("items-only");
     label.setConverter(

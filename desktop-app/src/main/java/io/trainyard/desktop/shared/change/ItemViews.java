@@ -152,11 +152,10 @@ record ItemViews(Translations texts) {
     }
     explanation.filter(any -> item.drawing().isEmpty()).ifPresent(facts.getChildren()::add);
     item.cells()
-        .forEach(
-            (name, cell) ->
-                facts
-                    .getChildren()
-                    .add(new VBox(LabelFactory.caption(name), LabelFactory.wrapped(cell))));
+        .forEach((name, cell) ->
+            facts
+                .getChildren()
+                .add(new VBox(LabelFactory.caption(name), LabelFactory.wrapped(cell))));
     ScrollPane scroll = Nodes.scrolling(facts);
     scroll.setPrefHeight(LARGE);
     scroll.setMinWidth(item.drawing().isPresent() ? LARGE / 2 : 1.5 * LARGE);

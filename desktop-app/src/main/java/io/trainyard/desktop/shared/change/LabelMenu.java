@@ -31,13 +31,12 @@ public final class LabelMenu extends MenuButton {
     getStyleClass().add("small");
     setMinWidth(USE_PREF_SIZE);
     Buttons.fillOnShowing(this, this::items);
-    setOnShown(
-        event -> {
-          if (changes.labels().numbers()) {
-            hide();
-            Platform.runLater(changes.selection().guardAction(this::typeNumber));
-          }
-        });
+    setOnShown(event -> {
+      if (changes.labels().numbers()) {
+        hide();
+        Platform.runLater(changes.selection().guardAction(this::typeNumber));
+      }
+    });
   }
 
   private List<MenuItem> items() {

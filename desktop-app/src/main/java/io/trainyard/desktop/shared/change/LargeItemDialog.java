@@ -64,11 +64,10 @@ final class LargeItemDialog {
           }
         };
     grid.redraws().addListener(loaded);
-    dialog.setOnHidden(
-        event -> {
-          grid.redraws().removeListener(loaded);
-          explanation.clear();
-        });
+    dialog.setOnHidden(event -> {
+      grid.redraws().removeListener(loaded);
+      explanation.clear();
+    });
     dialog.initOwner(over.getScene().getWindow());
     dialog.getDialogPane().getStylesheets().addAll(over.getStylesheets());
     draw();

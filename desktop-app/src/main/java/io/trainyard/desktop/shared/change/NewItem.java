@@ -62,11 +62,8 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
         answer.classes().stream()
             .limit(Proposals.TOP)
             .filter(probability -> probability.probability() >= least)
-            .map(
-                probability ->
-                    probability.label()
-                        + ": "
-                        + texts.formats().percent(probability.probability()));
+            .map(probability ->
+                probability.label() + ": " + texts.formats().percent(probability.probability()));
     boolean unfamiliar = Boolean.TRUE.equals(answer.unfamiliar());
     return Stream.concat(
             best, Stream.of(texts.get("models.unfamiliar.short")).filter(any -> unfamiliar))
@@ -98,21 +95,18 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
     RunningTask reading =
         context.start(
             BackgroundTask.unlisted(name(), changes.preview(file))
-                .onSuccess(
-                    found ->
-                        found.ifPresent(
-                            drawing ->
-                                frame.getChildren().add(drawing.square(context.texts(), side))))
+                .onSuccess(found ->
+                    found.ifPresent(
+                        drawing -> frame.getChildren().add(drawing.square(context.texts(), side))))
                 .orLog("A new item is not drawn"));
     // It was only scrolled past.
     frame
         .sceneProperty()
-        .addListener(
-            (o, before, now) -> {
-              if (now == null) {
-                reading.cancel();
-              }
-            });
+        .addListener((o, before, now) -> {
+          if (now == null) {
+            reading.cancel();
+          }
+        });
     return frame;
   }
 }

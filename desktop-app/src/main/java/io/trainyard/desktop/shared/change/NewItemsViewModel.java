@@ -91,9 +91,8 @@ final class NewItemsViewModel {
       proposals.forget(again);
     }
     return draft
-        .only(
-            decision ->
-                decision.action() != Decision.Action.SAVED || !again.contains(decision.subject()))
+        .only(decision ->
+            decision.action() != Decision.Action.SAVED || !again.contains(decision.subject()))
         .with(labelled)
         .withUnlabelled(unlabelled);
   }

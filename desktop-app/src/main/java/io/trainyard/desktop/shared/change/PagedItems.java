@@ -91,15 +91,14 @@ final class PagedItems implements ItemSource {
             BackgroundTask.unlisted(
                     dataset,
                     progress -> listed(datasets().listItems(dataset, filter, number * PAGE, PAGE)))
-                .onSuccess(
-                    page -> {
-                      loading = false;
-                      pages.put(number, page);
-                      if (pages.size() > HELD_PAGES) {
-                        pages.remove(pages.keySet().iterator().next());
-                      }
-                      arrived.run();
-                    })
+                .onSuccess(page -> {
+                  loading = false;
+                  pages.put(number, page);
+                  if (pages.size() > HELD_PAGES) {
+                    pages.remove(pages.keySet().iterator().next());
+                  }
+                  arrived.run();
+                })
                 .onFailure(failed));
   }
 

@@ -46,16 +46,15 @@ final class ProposedLabels {
     this.answeredAll = answeredAll;
     changes
         .versions()
-        .addListener(
-            (o, before, now) -> {
-              if (now.isEmpty()) {
-                answered = new ConcurrentHashMap<>();
-                forget(Set.of());
-                cancel();
-                proposing.set(Optional.empty());
-                failure.set(Optional.empty());
-              }
-            });
+        .addListener((o, before, now) -> {
+          if (now.isEmpty()) {
+            answered = new ConcurrentHashMap<>();
+            forget(Set.of());
+            cancel();
+            proposing.set(Optional.empty());
+            failure.set(Optional.empty());
+          }
+        });
   }
 
   ReadOnlyObjectProperty<Optional<RunningTask>> proposing() {

@@ -125,12 +125,11 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
         count,
         IntStream.range(0, answers.size())
             .filter(at -> !labelled.test(rows.get(at)))
-            .mapToObj(
-                at ->
-                    new NewItem(
-                        Subject.within(file, answers.get(at).item(), modified),
-                        answers.get(at),
-                        rows.get(at)))
+            .mapToObj(at ->
+                new NewItem(
+                    Subject.within(file, answers.get(at).item(), modified),
+                    answers.get(at),
+                    rows.get(at)))
             .toList());
   }
 

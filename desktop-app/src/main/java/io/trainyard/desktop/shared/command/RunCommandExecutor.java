@@ -186,15 +186,14 @@ public final class RunCommandExecutor {
     context
         .start(
             BackgroundTask.of(texts.get(command.key()), work)
-                .onSuccess(
-                    answers -> {
-                      answers.forEach(context.connection()::updateRun);
-                      if (answers.size() == 1
-                          && (command == RunCommand.RETRY || command == RunCommand.CONTINUE)) {
-                        context.navigation().openRun(answers.get(0).runId());
-                      }
-                      then.run();
-                    })
+                .onSuccess(answers -> {
+                  answers.forEach(context.connection()::updateRun);
+                  if (answers.size() == 1
+                      && (command == RunCommand.RETRY || command == RunCommand.CONTINUE)) {
+                    context.navigation().openRun(answers.get(0).runId());
+                  }
+                  then.run();
+                })
                 .onFailure(failure -> failed(command, runs.get(done.get()), failure)))
         .onEnd(() -> pending.remove(key));
   }

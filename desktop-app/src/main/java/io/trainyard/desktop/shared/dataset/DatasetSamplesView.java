@@ -50,11 +50,8 @@ final class DatasetSamplesView extends VBox {
       getChildren().setAll(SampleRows.of(columns, samples, label));
     } else if (classes.isEmpty()) {
       FlowPane tiles = new FlowPane(GAP, GAP);
-      samples.forEach(
-          sample ->
-              tiles
-                  .getChildren()
-                  .add(new VBox(tile(sample), LabelFactory.caption(caption(sample)))));
+      samples.forEach(sample ->
+          tiles.getChildren().add(new VBox(tile(sample), LabelFactory.caption(caption(sample)))));
       getChildren().setAll(tiles);
     } else {
       Map<String, List<ItemSample>> byClass =

@@ -41,10 +41,8 @@ final class SampleRows {
         .distinct()
         .filter(name -> !name.equals(predicted))
         .limit(MAX_COLUMNS)
-        .forEach(
-            name ->
-                addColumn(
-                    grid, name, rows.stream().map(row -> row.getOrDefault(name, "")), "given"));
+        .forEach(name ->
+            addColumn(grid, name, rows.stream().map(row -> row.getOrDefault(name, "")), "given"));
     ScrollPane scroll = new ScrollPane(grid);
     scroll.setFitToHeight(true);
     scroll.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
@@ -60,10 +58,9 @@ final class SampleRows {
     }
     List<String> equal =
         rows.get(0).keySet().stream()
-            .filter(
-                name ->
-                    IntStream.range(0, rows.size())
-                        .allMatch(i -> samples.get(i).label().equals(rows.get(i).get(name))))
+            .filter(name ->
+                IntStream.range(0, rows.size())
+                    .allMatch(i -> samples.get(i).label().equals(rows.get(i).get(name))))
             .toList();
     return equal.size() == 1 ? equal.get(0) : fallback;
   }

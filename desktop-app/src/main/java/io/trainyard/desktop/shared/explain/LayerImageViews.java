@@ -82,12 +82,11 @@ record LayerImageViews(Translations texts) {
           .mapToObj(image -> tile(layer, image, TILE, colour));
     }
     return IntStream.iterate(0, first -> first < values.length, first -> first + UNITS_OF_STRIP)
-        .mapToObj(
-            first ->
-                Paintings.of(
-                    UNIT * Math.min(UNITS_OF_STRIP, values.length - first),
-                    2 * UNIT,
-                    (x, y) -> colour.apply(first + x / UNIT)));
+        .mapToObj(first ->
+            Paintings.of(
+                UNIT * Math.min(UNITS_OF_STRIP, values.length - first),
+                2 * UNIT,
+                (x, y) -> colour.apply(first + x / UNIT)));
   }
 
   /** Each filter has a scale of its own, on which grey is 0. */

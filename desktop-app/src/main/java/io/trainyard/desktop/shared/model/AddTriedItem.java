@@ -49,11 +49,10 @@ final class AddTriedItem extends HBox {
 
   /** The label that a picked tag changes: the one given before, or else the answer. */
   private String tags() {
-    return given.orElseGet(
-        () ->
-            model.state().get() instanceof PredictionState.Predicted answer
-                ? Proposals.label(answer.prediction().asItem())
-                : "");
+    return given.orElseGet(() ->
+        model.state().get() instanceof PredictionState.Predicted answer
+            ? Proposals.label(answer.prediction().asItem())
+            : "");
   }
 
   private void add(String label) {
@@ -63,12 +62,10 @@ final class AddTriedItem extends HBox {
     Consumer<UnaryOperator<Draft>> change = changes.changeLater();
     model
         .question()
-        .ifPresent(
-            question ->
-                context.run(
-                    context.texts().get("change.newItems"),
-                    progress -> question.asNewItem(files),
-                    item ->
-                        change.accept(draft -> draft.with(List.of(Decision.label(item, label))))));
+        .ifPresent(question ->
+            context.run(
+                context.texts().get("change.newItems"),
+                progress -> question.asNewItem(files),
+                item -> change.accept(draft -> draft.with(List.of(Decision.label(item, label))))));
   }
 }

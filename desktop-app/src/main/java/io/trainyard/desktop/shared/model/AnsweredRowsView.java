@@ -55,11 +55,9 @@ final class AnsweredRowsView extends TableView<List<String>> {
         () ->
             IntStream.range(
                     0, Math.min(mark - model.label().answerColumns(1).size(), MAX_OWN_COLUMNS))
-                .forEach(
-                    at ->
-                        addColumn(
-                            model.items().heading(texts, table.columns().get(at)),
-                            row -> row.get(at)));
+                .forEach(at ->
+                    addColumn(
+                        model.items().heading(texts, table.columns().get(at)), row -> row.get(at)));
     // Series and time say what a forecast is about.
     if (model.containsHistory()) {
       ownColumns.run();
@@ -85,7 +83,7 @@ final class AnsweredRowsView extends TableView<List<String>> {
     List<String> row = table.first().get(0);
     AnswerCells cells = LabelPresenters.of(model.label()).cells(texts);
     List<String> answer = table.answer(row, cells.count());
-    String notes = texts.importNotes().of(row.get(row.size() - 1));
+    String notes = texts.importNotes().of(row.getLast());
     return new VBox(
         2,
         LabelFactory.wrapped(cells.value(answer), "big-title", "answer"),

@@ -102,12 +102,11 @@ final class AnsweredTableCard extends TitledCard {
                 .onFailure(failed));
     task = started;
     // The status bar can cancel it, too.
-    started.onEnd(
-        () -> {
-          if (started.isCancelled() && started.equals(task)) {
-            summary.setText(texts.get("models.file.cancelled"));
-          }
-        });
+    started.onEnd(() -> {
+      if (started.isCancelled() && started.equals(task)) {
+        summary.setText(texts.get("models.file.cancelled"));
+      }
+    });
   }
 
   private AnsweredTable answer(ModelRow model, Path file, TaskProgressReporter progress)

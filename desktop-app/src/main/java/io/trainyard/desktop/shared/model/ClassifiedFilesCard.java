@@ -62,16 +62,15 @@ final class ClassifiedFilesCard extends TitledCard {
     grid.setCellHeight(ClassifiedFileCell.HEIGHT);
     grid.setHorizontalCellSpacing(GAP);
     grid.setVerticalCellSpacing(GAP);
-    grid.setCellFactory(
-        view ->
-            new ClassifiedFileCell(
-                thumbnails::of,
-                texts,
-                picture -> {
-                  if (ofPictures) {
-                    open.accept(picture.file());
-                  }
-                }));
+    grid.setCellFactory(view ->
+        new ClassifiedFileCell(
+            thumbnails::of,
+            texts,
+            picture -> {
+              if (ofPictures) {
+                open.accept(picture.file());
+              }
+            }));
     VBox.setVgrow(grid, Priority.ALWAYS);
     filter.setAccessibleText(texts.get("models.filter"));
     filter.setOnAction(event -> applyFilter());

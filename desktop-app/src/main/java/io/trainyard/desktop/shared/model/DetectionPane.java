@@ -85,10 +85,9 @@ final class DetectionPane extends BorderPane {
     PictureUse size = Objects.requireNonNull(answer.picture());
     BoundingBox pixels = new BoundingBox(0, 0, size.width(), size.height());
     return counts.show(Objects.requireNonNull(answer.objects()), classes).stream()
-        .map(
-            box ->
-                ObjectBox.of(
-                    box.label(), box.probability(), box.bounds().mapped(pixels, BoundingBox.WHOLE)))
+        .map(box ->
+            ObjectBox.of(
+                box.label(), box.probability(), box.bounds().mapped(pixels, BoundingBox.WHOLE)))
         .toList();
   }
 }

@@ -67,11 +67,10 @@ final class NewTokenBox extends VBox {
     field.getStyleClass().add("mono");
     HBox.setHgrow(field, Priority.ALWAYS);
     Button copy = Buttons.of(texts.get("models.token.copy"), () -> {});
-    copy.setOnAction(
-        event -> {
-          ClipboardText.copy(field.getText());
-          copy.setText(texts.get("models.token.copied"));
-        });
+    copy.setOnAction(event -> {
+      ClipboardText.copy(field.getText());
+      copy.setText(texts.get("models.token.copied"));
+    });
     copy.setAccessibleHelp(name);
     return LabelFactory.line(8, field, copy);
   }

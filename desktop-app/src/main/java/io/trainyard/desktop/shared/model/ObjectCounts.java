@@ -38,11 +38,10 @@ final class ObjectCounts extends VBox {
     slider.setAccessibleText(texts.get("result.tab.threshold"));
     slider.valueProperty().addListener((o, before, now) -> onChange.run());
     reset.setId("reset-threshold");
-    reset.setOnAction(
-        event -> {
-          slider.requestFocus();
-          slider.setValue(modelThreshold * PERCENT);
-        });
+    reset.setOnAction(event -> {
+      slider.requestFocus();
+      slider.setValue(modelThreshold * PERCENT);
+    });
     Nodes.collapseIfHidden(this);
     getChildren()
         .addAll(

@@ -177,11 +177,10 @@ final class PredictTokensView extends VBox {
     models.stream()
         .filter(row -> label == null || row.labels().contains(label))
         .findFirst()
-        .ifPresent(
-            row ->
-                call(
-                    progress -> command(created, row),
-                    command -> secret.showRequest(created, row.name(), command)));
+        .ifPresent(row ->
+            call(
+                progress -> command(created, row),
+                command -> secret.showRequest(created, row.name(), command)));
   }
 
   private String command(NewToken created, ModelRow row) {

@@ -61,11 +61,10 @@ public final class Thumbnails {
               BackgroundTask.unlisted(file.toString(), progress -> PicturePreview.of(file, SIZE))
                   .onSuccess(loaded -> loaded.ifPresent(image::set))
                   .orLog("A thumbnail cannot be made"))
-          .onEnd(
-              () -> {
-                loading--;
-                loadNext();
-              });
+          .onEnd(() -> {
+            loading--;
+            loadNext();
+          });
     }
   }
 }

@@ -97,21 +97,19 @@ public final class TryPane extends HBox implements AutoCloseable {
   }
 
   private void takeDropsOn(Node area) {
-    area.setOnDragOver(
-        event -> {
-          if (event.getDragboard().hasFiles() && !tried.models().isEmpty()) {
-            event.acceptTransferModes(TransferMode.COPY);
-            event.consume();
-          }
-        });
-    area.setOnDragDropped(
-        event -> {
-          if (event.getDragboard().hasFiles() && !tried.models().isEmpty()) {
-            open(event.getDragboard().getFiles().stream().map(File::toPath).toList());
-            event.setDropCompleted(true);
-            event.consume();
-          }
-        });
+    area.setOnDragOver(event -> {
+      if (event.getDragboard().hasFiles() && !tried.models().isEmpty()) {
+        event.acceptTransferModes(TransferMode.COPY);
+        event.consume();
+      }
+    });
+    area.setOnDragDropped(event -> {
+      if (event.getDragboard().hasFiles() && !tried.models().isEmpty()) {
+        open(event.getDragboard().getFiles().stream().map(File::toPath).toList());
+        event.setDropCompleted(true);
+        event.consume();
+      }
+    });
   }
 
   private void answerFiles(PredictionViewModel model) {
@@ -159,16 +157,14 @@ public final class TryPane extends HBox implements AutoCloseable {
         fileAnswers
             .shown()
             .map(List::of)
-            .or(
-                () ->
-                    tried
-                        .inputs()
-                        .get()
-                        .map(
-                            inputs ->
-                                inputs.label().kind().hasBoxes()
-                                    ? barAboveCards()
-                                    : List.of(input.node(), cards)))
+            .or(() ->
+                tried
+                    .inputs()
+                    .get()
+                    .map(inputs ->
+                        inputs.label().kind().hasBoxes()
+                            ? barAboveCards()
+                            : List.of(input.node(), cards)))
             .orElse(List.of(cards));
     if (!getChildren().equals(parts)) {
       // The focus of a removed control would go to the first one of the window.

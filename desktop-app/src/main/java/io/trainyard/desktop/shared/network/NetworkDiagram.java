@@ -146,7 +146,7 @@ public final class NetworkDiagram extends Pane {
     StageFigure first = block.get(0);
     double radius = Math.min(3.5, first.slot() / 9);
     double from = first.left() + radius;
-    double to = block.get(block.size() - 1).right() - radius / 2;
+    double to = block.getLast().right() - radius / 2;
     double top = first.middle() - first.height() / 2 - 4;
     double bend = Math.min(8, first.slot() / 3);
     Path arc =

@@ -86,9 +86,8 @@ public final class NetworkPreviews {
                 context.texts().get("layers.edit"),
                 progress -> question.ask(context.client().runs()))
             .onSuccess(preview -> receive(question, preview))
-            .onFailure(
-                failure ->
-                    receive(question, NetworkPreview.refused(null, null, problemOf(failure)))));
+            .onFailure(failure ->
+                receive(question, NetworkPreview.refused(null, null, problemOf(failure)))));
   }
 
   private static Problem problemOf(Exception failure) {

@@ -72,11 +72,10 @@ public record RunEntryTexts(Translations texts) {
       return RunTexts.duration(entry.run(), now);
     }
     return Optional.ofNullable(entry.group().search())
-        .map(
-            search -> {
-              Instant ended = search.endedAt();
-              return Duration.between(search.submittedAt(), ended == null ? now : ended);
-            });
+        .map(search -> {
+          Instant ended = search.endedAt();
+          return Duration.between(search.submittedAt(), ended == null ? now : ended);
+        });
   }
 
   /** A text that all runs of the row share; a dash if they differ. */

@@ -46,10 +46,8 @@ public record RunGroup(String id, List<RunView> runs, @Nullable SearchView searc
     return runs.stream()
         .filter(run -> run.runId().equals(bestTrial))
         .findFirst()
-        .or(
-            () ->
-                runs.stream()
-                    .min(Comparator.comparing(SharedItems.of(runs)::score, Score.BEST_FIRST)))
+        .or(() ->
+            runs.stream().min(Comparator.comparing(SharedItems.of(runs)::score, Score.BEST_FIRST)))
         .orElse(runs.get(0));
   }
 

@@ -31,10 +31,9 @@ public sealed interface RunGrouping {
         groups.computeIfAbsent(group, id -> new ArrayList<>()).add(run);
       }
     }
-    groups.forEach(
-        (id, members) ->
-            entries.add(
-                RunEntry.of(new RunGroup(id, members, searches.get(id), openGroups.contains(id)))));
+    groups.forEach((id, members) ->
+        entries.add(
+            RunEntry.of(new RunGroup(id, members, searches.get(id), openGroups.contains(id)))));
     return entries;
   }
 

@@ -34,46 +34,43 @@ class ParallelCoordinatesChartTest {
   @BeforeEach
   @SuppressWarnings("NullAway.Init") // Initialized on the JavaFX thread.
   void create() throws Exception {
-    WindowThread.get(
-        () -> {
-          chart =
-              new ParallelCoordinatesChart(
-                  new ItemChart.Config("Trials", "", opened::add), new ActiveTheme(Theme.DARK));
-          StackPane root = new StackPane(chart);
-          new Scene(root, 600, 300);
-          root.applyCss();
-          root.layout();
-          chart.show(items(0.9, 0.8, 0.5));
-          return chart;
-        });
+    WindowThread.get(() -> {
+      chart =
+          new ParallelCoordinatesChart(
+              new ItemChart.Config("Trials", "", opened::add), new ActiveTheme(Theme.DARK));
+      StackPane root = new StackPane(chart);
+      new Scene(root, 600, 300);
+      root.applyCss();
+      root.layout();
+      chart.show(items(0.9, 0.8, 0.5));
+      return chart;
+    });
   }
 
   @Test
   void draggingAlongAnAxisSelectsItemsUntilAClickOnIt() throws Exception {
     List<Integer> counts = new ArrayList<>();
-    WindowThread.get(
-        () -> {
-          counts.add(chart.selectedCount().get());
-          mouse(MouseEvent.MOUSE_PRESSED, 1, 1);
-          mouse(MouseEvent.MOUSE_DRAGGED, 1, 0.6);
-          counts.add(chart.selectedCount().get());
-          chart.show(items(0.9, 0.8, 0.5, 0.85));
-          counts.add(chart.selectedCount().get());
-          mouse(MouseEvent.MOUSE_PRESSED, 1, 0.5);
-          return counts.add(chart.selectedCount().get());
-        });
+    WindowThread.get(() -> {
+      counts.add(chart.selectedCount().get());
+      mouse(MouseEvent.MOUSE_PRESSED, 1, 1);
+      mouse(MouseEvent.MOUSE_DRAGGED, 1, 0.6);
+      counts.add(chart.selectedCount().get());
+      chart.show(items(0.9, 0.8, 0.5, 0.85));
+      counts.add(chart.selectedCount().get());
+      mouse(MouseEvent.MOUSE_PRESSED, 1, 0.5);
+      return counts.add(chart.selectedCount().get());
+    });
 
     assertThat(counts).containsExactly(3, 2, 3, 4);
   }
 
   @Test
   void thePointerHighlightsALineAndADoubleClickOpensIt() throws Exception {
-    WindowThread.get(
-        () -> {
-          mouse(MouseEvent.MOUSE_MOVED, 0.97, 0.01);
-          mouse(MouseEvent.MOUSE_CLICKED, 0.97, 0.01);
-          return opened;
-        });
+    WindowThread.get(() -> {
+      mouse(MouseEvent.MOUSE_MOVED, 0.97, 0.01);
+      mouse(MouseEvent.MOUSE_CLICKED, 0.97, 0.01);
+      return opened;
+    });
 
     assertThat(opened).containsExactly("item-2");
     assertThat(chart.getAccessibleText()).isEqualTo("Trials. Trial 2, Accuracy 0.5");
@@ -81,14 +78,13 @@ class ParallelCoordinatesChartTest {
 
   @Test
   void theArrowKeysHighlightTheNextWorseItem() throws Exception {
-    WindowThread.get(
-        () -> {
-          for (KeyCode key : List.of(KeyCode.RIGHT, KeyCode.RIGHT, KeyCode.ENTER)) {
-            chart.fireEvent(
-                new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false));
-          }
-          return opened;
-        });
+    WindowThread.get(() -> {
+      for (KeyCode key : List.of(KeyCode.RIGHT, KeyCode.RIGHT, KeyCode.ENTER)) {
+        chart.fireEvent(
+            new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false));
+      }
+      return opened;
+    });
 
     assertThat(opened).containsExactly("item-1");
   }

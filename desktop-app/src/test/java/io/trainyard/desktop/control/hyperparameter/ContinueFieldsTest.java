@@ -33,11 +33,10 @@ class ContinueFieldsTest {
     assertThat(fields.request()).isEqualTo(new ContinueRequest(2, null));
     assertThat(fields.fromBest().getText()).isEqualTo("From epoch 5, the best");
 
-    WindowThread.get(
-        () -> {
-          fields.fromBest().fire();
-          return true;
-        });
+    WindowThread.get(() -> {
+      fields.fromBest().fire();
+      return true;
+    });
 
     assertThat(fields.request()).isEqualTo(new ContinueRequest(2, "best"));
   }

@@ -84,19 +84,18 @@ class BoxViewTest {
 
   /** A picture that is twice as wide as high, in a square. */
   private static BoxView view(double side, ObjectBox... boxes) throws Exception {
-    return WindowThread.get(
-        () -> {
-          BoxView view =
-              new BoxedPicture(
-                      "reef.jpg",
-                      () -> new WritableImage(20, 10),
-                      List.of(boxes),
-                      List.of("fish", "shark"))
-                  .view(new Translations(Language.ENGLISH));
-          StyleSheets.apply(new Scene(view, side, side), Theme.LIGHT);
-          view.applyCss();
-          view.layout();
-          return view;
-        });
+    return WindowThread.get(() -> {
+      BoxView view =
+          new BoxedPicture(
+                  "reef.jpg",
+                  () -> new WritableImage(20, 10),
+                  List.of(boxes),
+                  List.of("fish", "shark"))
+              .view(new Translations(Language.ENGLISH));
+      StyleSheets.apply(new Scene(view, side, side), Theme.LIGHT);
+      view.applyCss();
+      view.layout();
+      return view;
+    });
   }
 }

@@ -52,11 +52,10 @@ class ClipViewTest {
     assertThat(letEnd()).isEqualTo("152000 stopped");
 
     press(dog);
-    WindowThread.get(
-        () -> {
-          dog.getParent().setVisible(false);
-          return true;
-        });
+    WindowThread.get(() -> {
+      dog.getParent().setVisible(false);
+      return true;
+    });
     WindowThread.nextFrame();
     assertThat(letEnd()).isEqualTo("152000 stopped");
   }
@@ -81,22 +80,19 @@ class ClipViewTest {
 
   private ClipView clip(String name, int samples) throws Exception {
     String wav = Base64.getEncoder().encodeToString(PlainWav.of(new float[samples]));
-    return WindowThread.get(
-        () -> {
-          ClipView clip = new ClipView(player, texts, wav, name);
-          return (ClipView) new Scene(new HBox(clip)).lookup(".clip");
-        });
+    return WindowThread.get(() -> {
+      ClipView clip = new ClipView(player, texts, wav, name);
+      return (ClipView) new Scene(new HBox(clip)).lookup(".clip");
+    });
   }
 
   /** Returns what a screen reader then says. */
   private static String press(ClipView clip) throws Exception {
-    return WindowThread.get(
-        () -> {
-          clip.fireEvent(
-              new KeyEvent(
-                  KeyEvent.KEY_PRESSED, "", "", KeyCode.SPACE, false, false, false, false));
-          return clip.getAccessibleText();
-        });
+    return WindowThread.get(() -> {
+      clip.fireEvent(
+          new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.SPACE, false, false, false, false));
+      return clip.getAccessibleText();
+    });
   }
 
   private String letEnd() throws InterruptedException {

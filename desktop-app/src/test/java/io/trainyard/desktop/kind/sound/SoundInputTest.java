@@ -85,24 +85,23 @@ class SoundInputTest implements Questions {
   /** Clicks Record, acts after ten blocks, and returns the status at the end. */
   private String record(BiConsumer<Scene, Button> meanwhile) throws Exception {
     try (TestMaster master = new TestMaster()) {
-      return WindowThread.get(
-          () -> {
-            PageContext context = window.context(new FakeConnection(master.client()), folder);
-            FileButtons files = new FileButtons(context.texts(), given -> {});
-            SoundInput input = new SoundInput(context, files, this, 16_000, new ClipPlayer(audio));
-            Scene scene = new Scene(new HBox(input.node()));
-            Button button = (Button) scene.lookup("#record");
-            audio.beforeBlock =
-                number -> {
-                  if (number == 10) {
-                    meanwhile.accept(scene, button);
-                  }
-                };
-            button.fire();
-            window.tasks().doAll();
-            assertThat(button.getText()).isEqualTo("Record");
-            return status(scene);
-          });
+      return WindowThread.get(() -> {
+        PageContext context = window.context(new FakeConnection(master.client()), folder);
+        FileButtons files = new FileButtons(context.texts(), given -> {});
+        SoundInput input = new SoundInput(context, files, this, 16_000, new ClipPlayer(audio));
+        Scene scene = new Scene(new HBox(input.node()));
+        Button button = (Button) scene.lookup("#record");
+        audio.beforeBlock =
+            number -> {
+              if (number == 10) {
+                meanwhile.accept(scene, button);
+              }
+            };
+        button.fire();
+        window.tasks().doAll();
+        assertThat(button.getText()).isEqualTo("Record");
+        return status(scene);
+      });
     }
   }
 

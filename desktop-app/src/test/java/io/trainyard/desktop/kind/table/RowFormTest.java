@@ -29,12 +29,11 @@ class RowFormTest {
   }
 
   private RowForm form() throws Exception {
-    return WindowThread.get(
-        () -> {
-          RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add, new Region());
-          form.show(table);
-          return form;
-        });
+    return WindowThread.get(() -> {
+      RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add, new Region());
+      form.show(table);
+      return form;
+    });
   }
 
   @Test
@@ -50,14 +49,13 @@ class RowFormTest {
   @Test
   void asksOnceAfterSeveralChanges() throws Exception {
     RowForm form = form();
-    WindowThread.get(
-        () -> {
-          RowField age = form.fields().get(1);
-          ((TextField) age.control()).setText("3");
-          ((TextField) age.control()).setText("35");
-          form.fields().get(0).clear();
-          return age;
-        });
+    WindowThread.get(() -> {
+      RowField age = form.fields().get(1);
+      ((TextField) age.control()).setText("3");
+      ((TextField) age.control()).setText("35");
+      form.fields().get(0).clear();
+      return age;
+    });
 
     Awaitility.await().until(() -> asked.size() > 1);
     assertThat(asked).hasSize(2);
@@ -75,22 +73,13 @@ class RowFormTest {
   void asksAboutTheTextInABox() throws Exception {
     TextColumn review = new TextColumn("review", "A fine film.", true, 64, 20);
     RowForm form = new RowForm(new Translations(Language.ENGLISH), asked::add, new Region());
-    WindowThread.get(
-        () -> {
-          form.show(
-              new TablePreparation(
-                  List.of(),
-                  List.of("review"),
-                  true,
-                  null,
-                  ",",
-                  List.of(review),
-                  null,
-                  null,
-                  null));
-          ((TextArea) form.fields().get(0).control()).setText("Dull.\nToo long.");
-          return form;
-        });
+    WindowThread.get(() -> {
+      form.show(
+          new TablePreparation(
+              List.of(), List.of("review"), true, null, ",", List.of(review), null, null, null));
+      ((TextArea) form.fields().get(0).control()).setText("Dull.\nToo long.");
+      return form;
+    });
 
     Awaitility.await().until(() -> asked.size() > 1);
     assertThat(asked)

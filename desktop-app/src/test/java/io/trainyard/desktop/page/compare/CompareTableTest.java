@@ -151,22 +151,20 @@ class CompareTableTest {
         SampleRuns.run("a", RunState.SUCCEEDED, json -> json.put("name", "cnn-low-rate-of-may"));
 
     List<String> cutOff =
-        WindowThread.get(
-            () -> {
-              CompareTable table =
-                  new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
-              table.show(
-                  new Comparison(
-                      List.of(outcome("a"), outcome("b")), List.of(), List.of(), Map.of()),
-                  NetworkComparison.NONE,
-                  List.of(new ComparedRun(run, 0, new RunTelemetry(), () -> {})),
-                  ClusterSnapshot.EMPTY);
-              StackPane root = new StackPane(table);
-              new Scene(root, 400, 600);
-              root.applyCss();
-              root.layout();
-              return CutOffTexts.in(root);
-            });
+        WindowThread.get(() -> {
+          CompareTable table =
+              new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
+          table.show(
+              new Comparison(List.of(outcome("a"), outcome("b")), List.of(), List.of(), Map.of()),
+              NetworkComparison.NONE,
+              List.of(new ComparedRun(run, 0, new RunTelemetry(), () -> {})),
+              ClusterSnapshot.EMPTY);
+          StackPane root = new StackPane(table);
+          new Scene(root, 400, 600);
+          root.applyCss();
+          root.layout();
+          return CutOffTexts.in(root);
+        });
 
     assertThat(cutOff).isEmpty();
   }
@@ -182,34 +180,33 @@ class CompareTableTest {
                 new NetworkComparison.Difference(
                     places, Map.of("a", "relu", "b", "tanh", "c", ""))));
 
-    WindowThread.get(
-        () -> {
-          CompareTable table =
-              new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
-          ScrollPane scroll = new ScrollPane(table);
-          scroll.setFitToWidth(true);
-          table.keepHeadsIn(scroll);
-          table.show(
-              new Comparison(outcomes, List.of(), List.of(), Map.of()),
-              networks,
-              List.of(),
-              ClusterSnapshot.EMPTY);
-          new Scene(scroll, 600, 80);
-          scroll.applyCss();
-          scroll.layout();
-          Node head = table.lookup(".compare-head");
-          Node name = table.lookup(".compare-name");
-          double headTop = head.localToScene(0, 0).getY();
+    WindowThread.get(() -> {
+      CompareTable table =
+          new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
+      ScrollPane scroll = new ScrollPane(table);
+      scroll.setFitToWidth(true);
+      table.keepHeadsIn(scroll);
+      table.show(
+          new Comparison(outcomes, List.of(), List.of(), Map.of()),
+          networks,
+          List.of(),
+          ClusterSnapshot.EMPTY);
+      new Scene(scroll, 600, 80);
+      scroll.applyCss();
+      scroll.layout();
+      Node head = table.lookup(".compare-head");
+      Node name = table.lookup(".compare-name");
+      double headTop = head.localToScene(0, 0).getY();
 
-          scroll.setVvalue(1);
+      scroll.setVvalue(1);
 
-          assertThat(name.localToScene(0, 0).getY()).isNegative();
-          assertThat(head.localToScene(0, 0).getY()).isEqualTo(headTop);
-          assertThat(CutOffTexts.in(table)).isEmpty();
-          assertThat(labels(table))
-              .containsSequence("relu", "tanh", "–", "Parameter", "1.200", "–", "–");
-          return table;
-        });
+      assertThat(name.localToScene(0, 0).getY()).isNegative();
+      assertThat(head.localToScene(0, 0).getY()).isEqualTo(headTop);
+      assertThat(CutOffTexts.in(table)).isEmpty();
+      assertThat(labels(table))
+          .containsSequence("relu", "tanh", "–", "Parameter", "1.200", "–", "–");
+      return table;
+    });
   }
 
   private static List<String> labels(CompareTable table) {
@@ -229,12 +226,11 @@ class CompareTableTest {
 
   private static List<String> texts(Comparison comparison, ClusterSnapshot cluster)
       throws Exception {
-    return WindowThread.get(
-        () -> {
-          CompareTable table =
-              new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
-          table.show(comparison, NetworkComparison.NONE, List.of(), cluster);
-          return labels(table);
-        });
+    return WindowThread.get(() -> {
+      CompareTable table =
+          new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
+      table.show(comparison, NetworkComparison.NONE, List.of(), cluster);
+      return labels(table);
+    });
   }
 }

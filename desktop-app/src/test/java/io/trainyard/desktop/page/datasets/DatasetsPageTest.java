@@ -66,11 +66,10 @@ class DatasetsPageTest {
   @BeforeAll
   static void startToolkit() throws Exception {
     WindowThread.start();
-    WindowThread.get(
-        () -> {
-          StyleSheets.loadFonts();
-          return true;
-        });
+    WindowThread.get(() -> {
+      StyleSheets.loadFonts();
+      return true;
+    });
   }
 
   @AfterEach
@@ -209,18 +208,17 @@ class DatasetsPageTest {
         () -> {
           root.lookupAll(".dataset-line").stream()
               .filter(line -> line.getId().equals(new DatasetEntry.Stored(listed).key()))
-              .forEach(
-                  line ->
-                      line.fireEvent(
-                          new KeyEvent(
-                              KeyEvent.KEY_PRESSED,
-                              "",
-                              "",
-                              KeyCode.ENTER,
-                              false,
-                              false,
-                              false,
-                              false)));
+              .forEach(line ->
+                  line.fireEvent(
+                      new KeyEvent(
+                          KeyEvent.KEY_PRESSED,
+                          "",
+                          "",
+                          KeyCode.ENTER,
+                          false,
+                          false,
+                          false,
+                          false)));
           layOut();
           return fire("#other-model") && fire("#train");
         });
@@ -299,18 +297,17 @@ class DatasetsPageTest {
   }
 
   private <T> T inPage(Language language, Supplier<T> action) throws Exception {
-    return WindowThread.get(
-        () -> {
-          try (DatasetsPage page =
-              new DatasetsPage(
-                  window.context(language, new FakeConnection(master.client()), folder), api)) {
-            root.getChildren().add(page.node());
-            StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
-            page.onShown();
-            layOut();
-            return action.get();
-          }
-        });
+    return WindowThread.get(() -> {
+      try (DatasetsPage page =
+          new DatasetsPage(
+              window.context(language, new FakeConnection(master.client()), folder), api)) {
+        root.getChildren().add(page.node());
+        StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
+        page.onShown();
+        layOut();
+        return action.get();
+      }
+    });
   }
 
   private void layOut() {

@@ -212,13 +212,8 @@ class DatasetsViewModelTest {
 
     held.countDown();
     await()
-        .until(
-            () ->
-                viewModel
-                    .selected()
-                    .get()
-                    .filter(DatasetEntry.Staged.class::isInstance)
-                    .isPresent());
+        .until(() ->
+            viewModel.selected().get().filter(DatasetEntry.Staged.class::isInstance).isPresent());
     assertThat(keys()).containsExactly("Staged iris");
 
     calls.staged.clear();
@@ -313,10 +308,9 @@ class DatasetsViewModelTest {
 
     await().until(() -> keys().size() == 2 && keys().contains("Failed words"));
     assertThat(keys()).contains("Failed gone.csv");
-    inWindow(
-        () ->
-            List.copyOf(viewModel.entries().get())
-                .forEach(entry -> viewModel.dismiss((DatasetEntry.Failed) entry)));
+    inWindow(() ->
+        List.copyOf(viewModel.entries().get())
+            .forEach(entry -> viewModel.dismiss((DatasetEntry.Failed) entry)));
     await().until(() -> viewModel.entries().get().isEmpty());
     assertThat(failures).isEmpty();
   }
@@ -342,11 +336,9 @@ class DatasetsViewModelTest {
     inWindow(viewModel::refresh);
     await().until(() -> viewModel.selected().get().isPresent());
 
-    inWindow(
-        () ->
-            viewModel.remove(
-                "mnist",
-                ((DatasetEntry.Stored) viewModel.selected().get().orElseThrow()).view().id()));
+    inWindow(() ->
+        viewModel.remove(
+            "mnist", ((DatasetEntry.Stored) viewModel.selected().get().orElseThrow()).view().id()));
 
     await().until(() -> !failures.isEmpty());
     assertThat(failures).containsExactly("Delete mnist: It is used by run-7.");

@@ -47,42 +47,38 @@ class TypedStepsTest {
   void typeSteps() throws Exception {
     WindowThread.start();
     api.staged = FakeDatasetApi.upload("sales", UploadOptions.of(Map.of("horizon", "8")));
-    act(
-        () -> {
-          page = new DatasetsPage(window.context(new FakeConnection(master.client()), folder), api);
-          stage = new Stage();
-          stage.setScene(new Scene(new StackPane(page.node()), 1000, 700));
-          stage.show();
-          stage.requestFocus();
-          page.onShown();
-        });
-    act(
-        () -> {
-          steps = (TextField) page.node().lookup("#horizon");
-          steps.requestFocus();
-          steps.setText("30");
-        });
+    act(() -> {
+      page = new DatasetsPage(window.context(new FakeConnection(master.client()), folder), api);
+      stage = new Stage();
+      stage.setScene(new Scene(new StackPane(page.node()), 1000, 700));
+      stage.show();
+      stage.requestFocus();
+      page.onShown();
+    });
+    act(() -> {
+      steps = (TextField) page.node().lookup("#horizon");
+      steps.requestFocus();
+      steps.setText("30");
+    });
     await().until(() -> WindowThread.get(steps::isFocused));
   }
 
   @AfterEach
   void close() throws Exception {
-    act(
-        () -> {
-          page.close();
-          stage.hide();
-        });
+    act(() -> {
+      page.close();
+      stage.hide();
+    });
     master.close();
   }
 
   private void act(Runnable action) throws Exception {
-    WindowThread.get(
-        () -> {
-          action.run();
-          window.tasks().doAll();
-          page.node().applyCss();
-          return page;
-        });
+    WindowThread.get(() -> {
+      action.run();
+      window.tasks().doAll();
+      page.node().applyCss();
+      return page;
+    });
   }
 
   private void mouse(String id, EventType<MouseEvent> type) {
@@ -143,12 +139,11 @@ class TypedStepsTest {
 
   @Test
   void enterAndADoubleClickReadOnceAndTrainOnce() throws Exception {
-    act(
-        () -> {
-          steps.fireEvent(new ActionEvent());
-          click("#train");
-          click("#train");
-        });
+    act(() -> {
+      steps.fireEvent(new ActionEvent());
+      click("#train");
+      click("#train");
+    });
 
     assertSavedWithTheTypedSteps();
     assertThat(window.opened()).containsExactly("c");

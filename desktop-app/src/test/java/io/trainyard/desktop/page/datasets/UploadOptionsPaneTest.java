@@ -44,21 +44,19 @@ class UploadOptionsPaneTest {
             file(downloads, "train-images-idx3-ubyte.gz"),
             file(downloads, "train-labels-idx1-ubyte.gz"));
     String suggestion =
-        onWindow(
-            () -> {
-              pane.offer(digits);
-              return name().getText();
-            });
+        onWindow(() -> {
+          pane.offer(digits);
+          return name().getText();
+        });
     assertThat(suggestion).isEqualTo("Downloads");
     assertThat(uploaded).isEmpty();
 
-    onWindow(
-        () -> {
-          name().setText("kuzushiji");
-          ((Button) node("#upload-named")).fire();
-          pane.offer(List.of(file(downloads, "iris.csv")));
-          return pane;
-        });
+    onWindow(() -> {
+      name().setText("kuzushiji");
+      ((Button) node("#upload-named")).fire();
+      pane.offer(List.of(file(downloads, "iris.csv")));
+      return pane;
+    });
 
     assertThat(uploaded).extracting(NewDataset::name).containsExactly("kuzushiji", "iris");
   }
@@ -67,25 +65,23 @@ class UploadOptionsPaneTest {
   void doesNotApplyAnUnusedNameToOtherFiles() throws Exception {
     List<Path> digits = List.of(file(folder, "images"), file(folder, "labels"));
 
-    onWindow(
-        () -> {
-          pane.offer(digits);
-          pane.offer(List.of(file(folder, "iris.csv")));
-          return pane;
-        });
+    onWindow(() -> {
+      pane.offer(digits);
+      pane.offer(List.of(file(folder, "iris.csv")));
+      return pane;
+    });
 
     assertThat(uploaded).extracting(NewDataset::name).containsExactly("iris");
   }
 
   @Test
   void namesTheColumnOfTheSeriesWithoutAskingForRecordings() throws Exception {
-    onWindow(
-        () -> {
-          ((TextField) node("#series-idColumn")).setText("store");
-          ((TextField) node("#series-window")).setText("50");
-          pane.offer(List.of(file(folder, "sales.csv")));
-          return pane;
-        });
+    onWindow(() -> {
+      ((TextField) node("#series-idColumn")).setText("store");
+      ((TextField) node("#series-window")).setText("50");
+      pane.offer(List.of(file(folder, "sales.csv")));
+      return pane;
+    });
 
     assertThat(uploaded.get(0).options().fields())
         .containsEntry("idColumn", "store")
@@ -101,11 +97,10 @@ class UploadOptionsPaneTest {
     NewDataset.Content alone = DatasetFiles.of(List.of(table)).get(0).content();
 
     List<NewDataset.Content> both =
-        onWindow(
-            () -> {
-              button.choose(test);
-              return List.of(button.addTo(alone), button.addTo(alone));
-            });
+        onWindow(() -> {
+          button.choose(test);
+          return List.of(button.addTo(alone), button.addTo(alone));
+        });
 
     assertThat(both).containsExactly(new NewDataset.Content.Table(table, Optional.of(test)), alone);
   }
@@ -115,12 +110,11 @@ class UploadOptionsPaneTest {
     file(Files.createDirectories(folder.resolve("pets/cat")), "a.png");
     file(Files.createDirectories(folder.resolve("pets/dog")), "b.png");
 
-    onWindow(
-        () -> {
-          ((TextField) node("#picture-size")).setText("64 x 48");
-          pane.offer(List.of(folder.resolve("pets")));
-          return pane;
-        });
+    onWindow(() -> {
+      ((TextField) node("#picture-size")).setText("64 x 48");
+      pane.offer(List.of(folder.resolve("pets")));
+      return pane;
+    });
 
     assertThat(uploaded.get(0).options().rows()).isEqualTo(48);
     assertThat(uploaded.get(0).options().columns()).isEqualTo(64);

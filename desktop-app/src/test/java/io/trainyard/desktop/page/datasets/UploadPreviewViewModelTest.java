@@ -51,10 +51,9 @@ class UploadPreviewViewModelTest {
   void showSelectedUpload() {
     datasets
         .selected()
-        .addListener(
-            (o, before, now) ->
-                now.filter(DatasetEntry.Staged.class::isInstance)
-                    .ifPresent(entry -> viewModel.show(((DatasetEntry.Staged) entry).upload())));
+        .addListener((o, before, now) ->
+            now.filter(DatasetEntry.Staged.class::isInstance)
+                .ifPresent(entry -> viewModel.show(((DatasetEntry.Staged) entry).upload())));
     datasets.uploadChanged(
         api.staged, UploadOptions.of(Map.of("header", "false", "delimiter", ";")));
   }
@@ -208,11 +207,10 @@ class UploadPreviewViewModelTest {
     viewModel.save();
     tasks.doAll();
     assertThat(viewModel.error().get())
-        .hasValueSatisfying(
-            error -> {
-              assertThat(error.control()).isEqualTo(Control.NAME);
-              assertThat(error.text()).startsWith("A dataset named titanic already exists.");
-            });
+        .hasValueSatisfying(error -> {
+          assertThat(error.control()).isEqualTo(Control.NAME);
+          assertThat(error.text()).startsWith("A dataset named titanic already exists.");
+        });
 
     api.refusal = null;
     viewModel.name().set(" titanic-2 ");

@@ -46,23 +46,21 @@ class HomePageTest {
   @BeforeEach
   @SuppressWarnings("NullAway.Init") // Initialized on the JavaFX thread.
   void open() throws Exception {
-    WindowThread.get(
-        () -> {
-          page = new HomePage(window.context(cluster, folder));
-          scene = new Scene(new StackPane(page.node()), 1072, 716);
-          scene.getRoot().applyCss(); // A scroll pane creates its content here.
-          page.onShown();
-          return page;
-        });
+    WindowThread.get(() -> {
+      page = new HomePage(window.context(cluster, folder));
+      scene = new Scene(new StackPane(page.node()), 1072, 716);
+      scene.getRoot().applyCss(); // A scroll pane creates its content here.
+      page.onShown();
+      return page;
+    });
   }
 
   @AfterEach
   void close() throws Exception {
-    WindowThread.get(
-        () -> {
-          page.close();
-          return page;
-        });
+    WindowThread.get(() -> {
+      page.close();
+      return page;
+    });
     master.close();
   }
 
@@ -72,11 +70,10 @@ class HomePageTest {
     assertThat(more.isVisible()).isFalse();
 
     WindowThread.get(() -> tell(running(5)));
-    WindowThread.get(
-        () -> {
-          more.fire();
-          return more;
-        });
+    WindowThread.get(() -> {
+      more.fire();
+      return more;
+    });
 
     assertThat(more.isVisible()).isTrue();
     assertThat(more.getText()).startsWith("and 2 more");
@@ -91,11 +88,10 @@ class HomePageTest {
     RunView run = SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", progress));
 
     List<String> texts =
-        WindowThread.get(
-            () ->
-                tell(run).lookupAll(".label").stream()
-                    .map(label -> ((Label) label).getText())
-                    .toList());
+        WindowThread.get(() ->
+            tell(run).lookupAll(".label").stream()
+                .map(label -> ((Label) label).getText())
+                .toList());
 
     assertThat(texts).contains("0.125", "3,500");
   }
@@ -124,13 +120,12 @@ class HomePageTest {
   void aNarrowPageHasOneCardLess() throws Exception {
     Hyperlink more =
         (Hyperlink)
-            WindowThread.get(
-                () -> {
-                  tell(running(3));
-                  scene.getRoot().resize(760, 500);
-                  scene.getRoot().layout();
-                  return scene.lookup("#more-active");
-                });
+            WindowThread.get(() -> {
+              tell(running(3));
+              scene.getRoot().resize(760, 500);
+              scene.getRoot().layout();
+              return scene.lookup("#more-active");
+            });
 
     assertThat(more.isVisible()).isTrue();
     assertThat(more.getText()).startsWith("and 1 more");
@@ -143,12 +138,11 @@ class HomePageTest {
     };
     for (String id : new String[] {"queued", "ended"}) {
       Node focused =
-          WindowThread.get(
-              () -> {
-                tell(runs).lookup("#" + id).requestFocus();
-                tell(runs);
-                return scene.getFocusOwner();
-              });
+          WindowThread.get(() -> {
+            tell(runs).lookup("#" + id).requestFocus();
+            tell(runs);
+            return scene.getFocusOwner();
+          });
       assertThat(focused.getScene()).isSameAs(scene);
       WindowThread.get(() -> enter(focused));
     }
@@ -165,13 +159,12 @@ class HomePageTest {
             json -> json.put("name", "flowers-of-the-botanical-garden-mlp-12"));
 
     List<String> cutOff =
-        WindowThread.get(
-            () -> {
-              tell(run).applyCss();
-              scene.getRoot().layout();
-              assertThat(scene.lookup(".invitation").isVisible()).isTrue();
-              return CutOffTexts.in(scene.getRoot());
-            });
+        WindowThread.get(() -> {
+          tell(run).applyCss();
+          scene.getRoot().layout();
+          assertThat(scene.lookup(".invitation").isVisible()).isTrue();
+          return CutOffTexts.in(scene.getRoot());
+        });
 
     assertThat(cutOff).isEmpty();
   }

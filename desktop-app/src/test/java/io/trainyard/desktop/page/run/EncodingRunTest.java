@@ -51,27 +51,26 @@ class EncodingRunTest {
           .on("/api/v1/datasets/id/samples", SamplePhotos.of("a", "b"));
       FakeConnection cluster = new FakeConnection(master.client());
       cluster.setRuns(encoding);
-      WindowThread.get(
-          () -> {
-            RunPage page = new RunPage(window.context(language, cluster, folder), address -> {});
-            StackPane root = new StackPane(page.node());
-            StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
-            page.showRun("a");
-            window.tasks().doAll();
-            root.applyCss();
-            root.layout();
-            assertThat(root.lookupAll("#run-items .image-view")).hasSize(20);
-            assertThat(root.lookup("#run-items").isVisible()).isTrue();
-            assertThat(root.lookup(".run-columns").getParent().isVisible()).isFalse();
+      WindowThread.get(() -> {
+        RunPage page = new RunPage(window.context(language, cluster, folder), address -> {});
+        StackPane root = new StackPane(page.node());
+        StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
+        page.showRun("a");
+        window.tasks().doAll();
+        root.applyCss();
+        root.layout();
+        assertThat(root.lookupAll("#run-items .image-view")).hasSize(20);
+        assertThat(root.lookup("#run-items").isVisible()).isTrue();
+        assertThat(root.lookup(".run-columns").getParent().isVisible()).isFalse();
 
-            run.set(training);
-            cluster.setRuns(training);
-            window.tasks().doAll();
-            assertThat(root.lookup("#run-items").isVisible()).isFalse();
-            assertThat(root.lookup(".run-columns").getParent().isVisible()).isTrue();
-            page.close();
-            return page;
-          });
+        run.set(training);
+        cluster.setRuns(training);
+        window.tasks().doAll();
+        assertThat(root.lookup("#run-items").isVisible()).isFalse();
+        assertThat(root.lookup(".run-columns").getParent().isVisible()).isTrue();
+        page.close();
+        return page;
+      });
     }
   }
 

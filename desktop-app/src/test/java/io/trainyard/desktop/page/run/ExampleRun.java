@@ -93,11 +93,10 @@ final class ExampleRun {
   private static RunResult result() {
     List<List<Integer>> confusion =
         IntStream.range(0, 10)
-            .mapToObj(
-                actual ->
-                    IntStream.range(0, 10)
-                        .mapToObj(told -> told == actual ? 970 + 3 * actual : (actual * told) % 7)
-                        .toList())
+            .mapToObj(actual ->
+                IntStream.range(0, 10)
+                    .mapToObj(told -> told == actual ? 970 + 3 * actual : (actual * told) % 7)
+                    .toList())
             .toList();
     return new RunResult(
         "5b3bf27d".repeat(8),

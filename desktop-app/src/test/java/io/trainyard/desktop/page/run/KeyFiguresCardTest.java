@@ -24,11 +24,10 @@ class KeyFiguresCardTest {
   @BeforeAll
   static void toolkit() throws Exception {
     WindowThread.start();
-    WindowThread.get(
-        () -> {
-          StyleSheets.loadFonts();
-          return true;
-        });
+    WindowThread.get(() -> {
+      StyleSheets.loadFonts();
+      return true;
+    });
   }
 
   @ParameterizedTest

@@ -41,12 +41,8 @@ class MetricGroupTest {
     Random random = new Random(1);
     List<String> parts = List.of("val", "train", "loss", "/", "_", "step", "A", "1", " ");
     List<String> names =
-        Stream.generate(
-                () ->
-                    random
-                        .ints(3, 0, parts.size())
-                        .mapToObj(parts::get)
-                        .collect(Collectors.joining()))
+        Stream.generate(() ->
+                random.ints(3, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining()))
             .distinct()
             .limit(500)
             .toList();
@@ -55,9 +51,7 @@ class MetricGroupTest {
 
     assertThat(groups).flatMap(MetricGroup::names).containsExactlyInAnyOrderElementsOf(names);
     assertThat(groups)
-        .allMatch(
-            group ->
-                group.names().stream()
-                    .allMatch(name -> group.colour(name) <= MetricGroup.MAX_CURVES));
+        .allMatch(group ->
+            group.names().stream().allMatch(name -> group.colour(name) <= MetricGroup.MAX_CURVES));
   }
 }

@@ -83,33 +83,30 @@ class RunPageTest {
     taskRunner = new TaskRunner(ui);
     context = desktop(ui);
     page =
-        onWindow(
-            () ->
-                new RunPage(
-                    context,
-                    opened::add,
-                    (chooser, owner) -> folder.resolve(chooser.getInitialFileName()).toFile()));
-    onWindow(
-        () -> {
-          Stage stage = new Stage();
-          Scene scene = new Scene((Parent) page.node(), 1_072, 716);
-          scene.getStylesheets().add(sheet());
-          stage.setScene(scene);
-          stage.show();
-          page.onShown();
-          page.showRun(ExampleRun.ID);
-          return stage;
-        });
+        onWindow(() ->
+            new RunPage(
+                context,
+                opened::add,
+                (chooser, owner) -> folder.resolve(chooser.getInitialFileName()).toFile()));
+    onWindow(() -> {
+      Stage stage = new Stage();
+      Scene scene = new Scene((Parent) page.node(), 1_072, 716);
+      scene.getStylesheets().add(sheet());
+      stage.setScene(scene);
+      stage.show();
+      page.onShown();
+      page.showRun(ExampleRun.ID);
+      return stage;
+    });
   }
 
   @AfterEach
   void close() throws Exception {
-    onWindow(
-        () -> {
-          page.close();
-          page.node().getScene().getWindow().hide();
-          return page;
-        });
+    onWindow(() -> {
+      page.close();
+      page.node().getScene().getWindow().hide();
+      return page;
+    });
     // Waits for a write of desktop.json, which would race with the deletion of the folder.
     context.preferences().close();
     taskRunner.close();
@@ -120,12 +117,11 @@ class RunPageTest {
   void showsChartsAndKeyFiguresOfARun() throws Exception {
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () -> {
-              assertThat(texts()).contains("Expected accuracy", "3 m 10 s", "1 worker lost");
-              assertThat(texts()).contains("worker-2 lost → attempt 2");
-              assertThat(frame().curves().get(0).main().size()).isGreaterThan(200);
-            });
+        .untilAsserted(() -> {
+          assertThat(texts()).contains("Expected accuracy", "3 m 10 s", "1 worker lost");
+          assertThat(texts()).contains("worker-2 lost → attempt 2");
+          assertThat(frame().curves().get(0).main().size()).isGreaterThan(200);
+        });
     assertThat(onWindow(() -> page.title().getValue())).isEqualTo("fashion-cnn-7");
   }
 
@@ -133,15 +129,14 @@ class RunPageTest {
   void theLossCurveEndsAtTheKeyFigure() throws Exception {
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () -> {
-              assertThat(texts()).contains("3 m 10 s", "Expected accuracy");
-              ChartLine curve = frame().curves().get(0).main();
-              assertThat(curve.x()).endsWith(2_580);
-              assertThat(texts())
-                  .containsSequence(
-                      "Training loss", context.texts().formats().loss(curve.y()[curve.size() - 1]));
-            });
+        .untilAsserted(() -> {
+          assertThat(texts()).contains("3 m 10 s", "Expected accuracy");
+          ChartLine curve = frame().curves().get(0).main();
+          assertThat(curve.x()).endsWith(2_580);
+          assertThat(texts())
+              .containsSequence(
+                  "Training loss", context.texts().formats().loss(curve.y()[curve.size() - 1]));
+        });
   }
 
   @Test
@@ -150,12 +145,11 @@ class RunPageTest {
 
     assertThat(onWindow(() -> retry().isVisible())).isFalse();
     assertThat(
-            onWindow(
-                () ->
-                    page.node().lookupAll("*").stream()
-                        .filter(ButtonBase.class::isInstance)
-                        .map(node -> ((ButtonBase) node).getText())
-                        .toList()))
+            onWindow(() ->
+                page.node().lookupAll("*").stream()
+                    .filter(ButtonBase.class::isInstance)
+                    .map(node -> ((ButtonBase) node).getText())
+                    .toList()))
         .containsOnlyOnce("Try it")
         .doesNotContain("Try");
   }
@@ -219,11 +213,10 @@ class RunPageTest {
   }
 
   private void showRun(String id) throws Exception {
-    onWindow(
-        () -> {
-          page.showRun(id);
-          return page;
-        });
+    onWindow(() -> {
+      page.showRun(id);
+      return page;
+    });
   }
 
   @Test
@@ -231,16 +224,15 @@ class RunPageTest {
     boolean before = onWindow(() -> logarithm(page).isSelected());
     assertThat(before).isFalse();
     boolean after =
-        onWindow(
-            () -> {
-              logarithm(page).fire();
-              page.onHidden();
-              RunPage next = new RunPage(context, opened::add);
-              new Scene((Parent) next.node()).getRoot().applyCss(); // Fills its scroll panes.
-              boolean selected = logarithm(next).isSelected();
-              next.close();
-              return selected;
-            });
+        onWindow(() -> {
+          logarithm(page).fire();
+          page.onHidden();
+          RunPage next = new RunPage(context, opened::add);
+          new Scene((Parent) next.node()).getRoot().applyCss(); // Fills its scroll panes.
+          boolean selected = logarithm(next).isSelected();
+          next.close();
+          return selected;
+        });
 
     assertThat(after).isTrue();
   }
@@ -260,15 +252,12 @@ class RunPageTest {
     master.on("/api/v1/runs/" + ExampleRun.ID + "/report", html);
     await().atMost(LIMIT).until(() -> texts().contains("3 m 10 s"));
 
-    onWindow(
-        () -> {
-          ((Button)
-                  ((ScrollPane) page.node().lookup("ModelUseView"))
-                      .getContent()
-                      .lookup("#run-report"))
-              .fire();
-          return page;
-        });
+    onWindow(() -> {
+      ((Button)
+              ((ScrollPane) page.node().lookup("ModelUseView")).getContent().lookup("#run-report"))
+          .fire();
+      return page;
+    });
 
     String saved = context.texts().get("run.export.done");
     await().atMost(LIMIT).until(() -> onWindow(() -> opened.contains(saved)));
@@ -306,12 +295,11 @@ class RunPageTest {
   }
 
   private List<String> texts() throws Exception {
-    return onWindow(
-        () ->
-            page.node().lookupAll(".label").stream()
-                .filter(Label.class::isInstance)
-                .map(node -> ((Label) node).getText())
-                .toList());
+    return onWindow(() ->
+        page.node().lookupAll(".label").stream()
+            .filter(Label.class::isInstance)
+            .map(node -> ((Label) node).getText())
+            .toList());
   }
 
   private static String sheet() {

@@ -78,24 +78,23 @@ class ScriptPageTest {
 
   private List<String> onPage(RunView run, String tab, Consumer<Node> action) throws Exception {
     master.on(RUN, run);
-    return WindowThread.get(
-        () -> {
-          cluster.setRuns(run);
-          RunPage page =
-              new RunPage(
-                  window.context(cluster, folder),
-                  address -> {},
-                  (chooser, over) -> folder.resolve(chooser.getInitialFileName()).toFile());
-          new Scene(new Pane(page.node())).getRoot().applyCss();
-          page.showRun("s");
-          window.tasks().doAll();
-          ((ToggleButton) page.node().lookup(tab)).fire();
-          action.accept(page.node());
-          window.tasks().doAll();
-          List<String> seen = texts(page.node());
-          page.close();
-          return seen;
-        });
+    return WindowThread.get(() -> {
+      cluster.setRuns(run);
+      RunPage page =
+          new RunPage(
+              window.context(cluster, folder),
+              address -> {},
+              (chooser, over) -> folder.resolve(chooser.getInitialFileName()).toFile());
+      new Scene(new Pane(page.node())).getRoot().applyCss();
+      page.showRun("s");
+      window.tasks().doAll();
+      ((ToggleButton) page.node().lookup(tab)).fire();
+      action.accept(page.node());
+      window.tasks().doAll();
+      List<String> seen = texts(page.node());
+      page.close();
+      return seen;
+    });
   }
 
   @Test
@@ -176,17 +175,15 @@ class ScriptPageTest {
     telemetry.metrics(List.of(SampleScripts.batch(1, 0, values)));
 
     List<List<String>> seen =
-        WindowThread.get(
-            () -> {
-              try (ScriptChartsView charts =
-                  new ScriptChartsView(window.context(cluster, folder))) {
-                charts.show(telemetry.script(), 0);
-                ((Button) charts.lookup("#metrics-next")).fire();
-                List<String> second = texts(charts);
-                ((TextField) charts.lookup("#metrics-filter")).setText("M499");
-                return List.of(second, texts(charts));
-              }
-            });
+        WindowThread.get(() -> {
+          try (ScriptChartsView charts = new ScriptChartsView(window.context(cluster, folder))) {
+            charts.show(telemetry.script(), 0);
+            ((Button) charts.lookup("#metrics-next")).fire();
+            List<String> second = texts(charts);
+            ((TextField) charts.lookup("#metrics-filter")).setText("M499");
+            return List.of(second, texts(charts));
+          }
+        });
 
     assertThat(seen.get(0)).contains("5–8 of 500", "m4  NaN", "m7  7").doesNotContain("m0  0");
     assertThat(seen.get(1)).contains("1–1 of 1", "m499  499").doesNotContain("m7  7");
@@ -198,16 +195,14 @@ class ScriptPageTest {
     telemetry.metrics(List.of(SampleScripts.batch(1, 0, Map.of("loss", 1.0))));
 
     double width =
-        WindowThread.get(
-            () -> {
-              try (ScriptChartsView charts =
-                  new ScriptChartsView(window.context(cluster, folder))) {
-                charts.show(telemetry.script(), 0);
-                charts.resize(1_000, 500);
-                charts.layout();
-                return charts.lookup(".metric-card").getLayoutBounds().getWidth();
-              }
-            });
+        WindowThread.get(() -> {
+          try (ScriptChartsView charts = new ScriptChartsView(window.context(cluster, folder))) {
+            charts.show(telemetry.script(), 0);
+            charts.resize(1_000, 500);
+            charts.layout();
+            return charts.lookup(".metric-card").getLayoutBounds().getWidth();
+          }
+        });
 
     assertThat(width).isEqualTo(1_000);
   }

@@ -41,33 +41,32 @@ class SteadyRunPageTest {
   @EnumSource(names = {"SUCCEEDED", "FAILED"})
   void tabsAndButtonsKeepTheirPlacesAndTheSelectionStays(RunState end) throws Exception {
     WindowThread.start();
-    WindowThread.get(
-        () -> {
-          try (RunPage page = new RunPage(window.context(cluster, folder), url -> {})) {
-            HBox bar = new HBox(page.actions().toArray(Node[]::new));
-            VBox root = new VBox(bar, page.node());
-            StyleSheets.apply(new Scene(root, 1000, 700), Theme.LIGHT);
-            page.showRun("a");
-            window.tasks().doAll();
-            List<Bounds> first = places(root, bar);
-            tab(root, "#run-log").fire();
+    WindowThread.get(() -> {
+      try (RunPage page = new RunPage(window.context(cluster, folder), url -> {})) {
+        HBox bar = new HBox(page.actions().toArray(Node[]::new));
+        VBox root = new VBox(bar, page.node());
+        StyleSheets.apply(new Scene(root, 1000, 700), Theme.LIGHT);
+        page.showRun("a");
+        window.tasks().doAll();
+        List<Bounds> first = places(root, bar);
+        tab(root, "#run-log").fire();
 
-            for (RunState state : List.of(RunState.RUNNING, RunState.PAUSED, end)) {
-              run.set(in(state));
-              cluster.setRuns(in(state));
-              window.tasks().doAll();
-              assertThat(places(root, bar)).as("%s", state).isEqualTo(first);
-              assertThat(tab(root, "#run-log").isSelected()).isTrue();
-            }
+        for (RunState state : List.of(RunState.RUNNING, RunState.PAUSED, end)) {
+          run.set(in(state));
+          cluster.setRuns(in(state));
+          window.tasks().doAll();
+          assertThat(places(root, bar)).as("%s", state).isEqualTo(first);
+          assertThat(tab(root, "#run-log").isSelected()).isTrue();
+        }
 
-            boolean succeeded = end == RunState.SUCCEEDED;
-            assertThat(root.lookup("#run-show-result").isVisible()).isEqualTo(succeeded);
-            page.showRun("a");
-            assertThat(tab(root, "#run-result").isSelected()).isEqualTo(succeeded);
-            assertThat(root.lookup("#run-show-result").isVisible()).isFalse();
-            return page;
-          }
-        });
+        boolean succeeded = end == RunState.SUCCEEDED;
+        assertThat(root.lookup("#run-show-result").isVisible()).isEqualTo(succeeded);
+        page.showRun("a");
+        assertThat(tab(root, "#run-result").isSelected()).isEqualTo(succeeded);
+        assertThat(root.lookup("#run-show-result").isVisible()).isFalse();
+        return page;
+      }
+    });
   }
 
   private static RunView in(RunState state) {

@@ -108,14 +108,13 @@ class TimelineCardTest {
     FakeWindow window = new FakeWindow();
     try (TestMaster master =
         new TestMaster().on("/api/v1/runs/a/timeline", lanes).onQuery(EVENTS, events)) {
-      return WindowThread.get(
-          () -> {
-            TimelineCard card =
-                new TimelineCard(window.context(new FakeConnection(master.client()), folder));
-            card.show(shown);
-            window.tasks().doAll();
-            return card;
-          });
+      return WindowThread.get(() -> {
+        TimelineCard card =
+            new TimelineCard(window.context(new FakeConnection(master.client()), folder));
+        card.show(shown);
+        window.tasks().doAll();
+        return card;
+      });
     }
   }
 

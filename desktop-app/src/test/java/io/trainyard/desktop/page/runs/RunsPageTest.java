@@ -59,21 +59,20 @@ class RunsPageTest {
   @SuppressWarnings("NullAway.Init") // Initialized on the JavaFX thread.
   void show() throws Exception {
     FxToolkit.registerPrimaryStage();
-    onWindow(
-        () -> {
-          cluster.setRuns(
-              SampleRuns.run("a", RunState.SUCCEEDED),
-              SampleRuns.run("b", RunState.SUCCEEDED),
-              SampleRuns.run("c", RunState.RUNNING));
-          page = new RunsPage(window.context(cluster, folder));
-          stage = new Stage();
-          stage.setScene(new Scene((Parent) page.node(), 1_072, 716));
-          stage.show();
-          page.onShown();
-          List.of("a", "b").forEach(id -> row(id).checked().set(true));
-          stage.getScene().getRoot().applyCss();
-          stage.getScene().getRoot().layout();
-        });
+    onWindow(() -> {
+      cluster.setRuns(
+          SampleRuns.run("a", RunState.SUCCEEDED),
+          SampleRuns.run("b", RunState.SUCCEEDED),
+          SampleRuns.run("c", RunState.RUNNING));
+      page = new RunsPage(window.context(cluster, folder));
+      stage = new Stage();
+      stage.setScene(new Scene((Parent) page.node(), 1_072, 716));
+      stage.show();
+      page.onShown();
+      List.of("a", "b").forEach(id -> row(id).checked().set(true));
+      stage.getScene().getRoot().applyCss();
+      stage.getScene().getRoot().layout();
+    });
   }
 
   @AfterEach
@@ -84,78 +83,68 @@ class RunsPageTest {
 
   @Test
   void keepsTheChosenMeasureOfTheScatterChartWhenRunsArrive() throws Exception {
-    onWindow(
-        () -> {
-          var context = window.context(cluster, folder);
-          RunScatterView view =
-              new RunScatterView(
-                  context, new RunSettings(context.texts(), () -> DatasetNames.NONE));
-          ComboBox<?> measure = (ComboBox<?>) view.lookup(".combo-box");
-          assertThat(measure.getValue()).isEqualTo("Expected accuracy");
-          measure.getSelectionModel().select(1);
+    onWindow(() -> {
+      var context = window.context(cluster, folder);
+      RunScatterView view =
+          new RunScatterView(context, new RunSettings(context.texts(), () -> DatasetNames.NONE));
+      ComboBox<?> measure = (ComboBox<?>) view.lookup(".combo-box");
+      assertThat(measure.getValue()).isEqualTo("Expected accuracy");
+      measure.getSelectionModel().select(1);
 
-          view.show(
-              List.of(
-                  SampleRuns.run("a", RunState.SUCCEEDED),
-                  SampleRuns.run("b", RunState.SUCCEEDED)));
+      view.show(
+          List.of(
+              SampleRuns.run("a", RunState.SUCCEEDED), SampleRuns.run("b", RunState.SUCCEEDED)));
 
-          assertThat(measure.getItems()).hasSize(4);
-          assertThat(measure.getValue()).isEqualTo("Test loss");
-        });
+      assertThat(measure.getItems()).hasSize(4);
+      assertThat(measure.getValue()).isEqualTo("Test loss");
+    });
   }
 
   @Test
   void theColumnsFitTheUsualAndTheSmallestWindow() throws Exception {
-    onWindow(
-        () -> {
-          for (double width : List.of(1_022.0, 766.0, 1_600.0)) {
-            table().resize(width, 400);
-            assertThat(
-                    table().getVisibleLeafColumns().stream()
-                        .mapToDouble(TableColumn::getWidth)
-                        .sum())
-                .isLessThan(width);
-            assertThat(table().getVisibleLeafColumns())
-                .extracting(TableColumn::getId)
-                .contains("run", "state", "accuracy", "dataset");
-          }
-          assertThat(table().getVisibleLeafColumns())
-              .extracting(TableColumn::getId)
-              .contains("rate", "model")
-              .doesNotContain("seed");
-        });
+    onWindow(() -> {
+      for (double width : List.of(1_022.0, 766.0, 1_600.0)) {
+        table().resize(width, 400);
+        assertThat(
+                table().getVisibleLeafColumns().stream().mapToDouble(TableColumn::getWidth).sum())
+            .isLessThan(width);
+        assertThat(table().getVisibleLeafColumns())
+            .extracting(TableColumn::getId)
+            .contains("run", "state", "accuracy", "dataset");
+      }
+      assertThat(table().getVisibleLeafColumns())
+          .extracting(TableColumn::getId)
+          .contains("rate", "model")
+          .doesNotContain("seed");
+    });
   }
 
   @Test
   void showsOwnersOnlyAmongPeopleAndCanListOnlyMine() throws Exception {
-    onWindow(
-        () -> {
-          ToggleButton mine = (ToggleButton) page.node().lookup("#only-mine");
-          assertThat(mine.isVisible()).isFalse();
-          assertThat(table().getVisibleLeafColumns())
-              .extracting(TableColumn::getId)
-              .doesNotContain("owner");
+    onWindow(() -> {
+      ToggleButton mine = (ToggleButton) page.node().lookup("#only-mine");
+      assertThat(mine.isVisible()).isFalse();
+      assertThat(table().getVisibleLeafColumns())
+          .extracting(TableColumn::getId)
+          .doesNotContain("owner");
 
-          showTeamTo(Role.MEMBER);
-          mine.fire();
+      showTeamTo(Role.MEMBER);
+      mine.fire();
 
-          assertThat(table().getVisibleLeafColumns())
-              .extracting(TableColumn::getId)
-              .contains("owner");
-          assertThat(table().getItems()).containsExactly(row("own"));
-        });
+      assertThat(table().getVisibleLeafColumns()).extracting(TableColumn::getId).contains("owner");
+      assertThat(table().getItems()).containsExactly(row("own"));
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"MEMBER, c, belongs to host", "VIEWER, own, is a viewer"})
   void saysWhyARunCannotBeDeletedWithoutAskingTheMaster(Role role, String run, String why)
       throws Exception {
-    onWindow(
-        () -> {
-          showTeamTo(role);
-          table().getSelectionModel().select(row(run));
-          table().fireEvent(press(KeyCode.DELETE));
-        });
+    onWindow(() -> {
+      showTeamTo(role);
+      table().getSelectionModel().select(row(run));
+      table().fireEvent(press(KeyCode.DELETE));
+    });
 
     assertThat(window.notifications())
         .singleElement()
@@ -165,21 +154,20 @@ class RunsPageTest {
 
   @Test
   void anAdminIsToldWhoseRunTheyDelete() throws Exception {
-    onWindow(
-        () -> {
-          showTeamTo(Role.ADMIN);
-          table().getSelectionModel().select(row("c"));
-          table().fireEvent(press(KeyCode.DELETE));
+    onWindow(() -> {
+      showTeamTo(Role.ADMIN);
+      table().getSelectionModel().select(row("c"));
+      table().fireEvent(press(KeyCode.DELETE));
 
-          Window dialog =
-              Window.getWindows().stream()
-                  .filter(shown -> shown.getScene().getRoot() instanceof DialogPane)
-                  .findFirst()
-                  .orElseThrow();
-          Label question = (Label) ((DialogPane) dialog.getScene().getRoot()).getContent();
-          dialog.hide();
-          assertThat(question.getText()).startsWith("This concerns the work of host.");
-        });
+      Window dialog =
+          Window.getWindows().stream()
+              .filter(shown -> shown.getScene().getRoot() instanceof DialogPane)
+              .findFirst()
+              .orElseThrow();
+      Label question = (Label) ((DialogPane) dialog.getScene().getRoot()).getContent();
+      dialog.hide();
+      assertThat(question.getText()).startsWith("This concerns the work of host.");
+    });
   }
 
   private void showTeamTo(Role role) {
@@ -198,66 +186,61 @@ class RunsPageTest {
 
   @Test
   void opensTheSelectedRunWithEnterDespiteCheckedRows() throws Exception {
-    onWindow(
-        () -> {
-          table().getSelectionModel().select(row("c"));
-          table().fireEvent(press(KeyCode.ENTER));
-        });
+    onWindow(() -> {
+      table().getSelectionModel().select(row("c"));
+      table().fireEvent(press(KeyCode.ENTER));
+    });
 
     assertThat(window.opened()).containsExactly("c");
   }
 
   @Test
   void deleteKeyIgnoresCheckedRowsIfAnotherIsSelected() throws Exception {
-    onWindow(
-        () -> {
-          table().getSelectionModel().select(row("c"));
-          table().fireEvent(press(KeyCode.DELETE));
+    onWindow(() -> {
+      table().getSelectionModel().select(row("c"));
+      table().fireEvent(press(KeyCode.DELETE));
 
-          assertThat(Window.getWindows())
-              .noneMatch(shown -> shown.getScene().getRoot() instanceof DialogPane);
-        });
+      assertThat(Window.getWindows())
+          .noneMatch(shown -> shown.getScene().getRoot() instanceof DialogPane);
+    });
   }
 
   @Test
   void menuOfAnUncheckedRowAppliesToThatRowOnly() throws Exception {
-    onWindow(
-        () -> {
-          TableRow<?> line = line("c");
-          var menu = Objects.requireNonNull(line.getContextMenu());
-          menu.getOnShowing().handle(null);
+    onWindow(() -> {
+      TableRow<?> line = line("c");
+      var menu = Objects.requireNonNull(line.getContextMenu());
+      menu.getOnShowing().handle(null);
 
-          assertThat(menu.getItems()).extracting(MenuItem::getText).contains("Pause");
-        });
+      assertThat(menu.getItems()).extracting(MenuItem::getText).contains("Pause");
+    });
   }
 
   @Test
   void menuSaysToHowManyOfTheCheckedRunsACommandApplies() throws Exception {
-    onWindow(
-        () -> {
-          row("c").checked().set(true);
-          var menu = Objects.requireNonNull(line("c").getContextMenu());
-          menu.getOnShowing().handle(null);
+    onWindow(() -> {
+      row("c").checked().set(true);
+      var menu = Objects.requireNonNull(line("c").getContextMenu());
+      menu.getOnShowing().handle(null);
 
-          assertThat(menu.getItems())
-              .extracting(MenuItem::getText)
-              .contains("Pause (1 of 3)", "Delete… (2 of 3)");
-        });
+      assertThat(menu.getItems())
+          .extracting(MenuItem::getText)
+          .contains("Pause (1 of 3)", "Delete… (2 of 3)");
+    });
   }
 
   @Test
   void clearsAllCheckBoxesWithOneButton() throws Exception {
-    onWindow(
-        () -> {
-          List<Node> besideTheTitle = page.titleExtras();
-          Button none = (Button) besideTheTitle.get(besideTheTitle.size() - 1);
-          assertThat(none.isVisible()).isTrue();
+    onWindow(() -> {
+      List<Node> besideTheTitle = page.titleExtras();
+      Button none = (Button) besideTheTitle.getLast();
+      assertThat(none.isVisible()).isTrue();
 
-          none.fire();
+      none.fire();
 
-          assertThat(table().getItems()).noneMatch(row -> row.checked().get());
-          assertThat(none.isVisible()).isFalse();
-        });
+      assertThat(table().getItems()).noneMatch(row -> row.checked().get());
+      assertThat(none.isVisible()).isFalse();
+    });
   }
 
   @SuppressWarnings("unchecked")
@@ -267,75 +250,70 @@ class RunsPageTest {
 
   @Test
   void opensASearchInsteadOfOneOfItsTrials() throws Exception {
-    onWindow(
-        () -> {
-          cluster.setRuns(
-              SampleRuns.run(
-                  "t",
-                  RunState.RUNNING,
-                  run -> run.putObject("trial").put("searchId", "s").put("number", 1)));
-          table().getSelectionModel().selectFirst();
-          table().fireEvent(press(KeyCode.ENTER));
-        });
+    onWindow(() -> {
+      cluster.setRuns(
+          SampleRuns.run(
+              "t",
+              RunState.RUNNING,
+              run -> run.putObject("trial").put("searchId", "s").put("number", 1)));
+      table().getSelectionModel().selectFirst();
+      table().fireEvent(press(KeyCode.ENTER));
+    });
 
     assertThat(window.opened()).containsExactly("search s");
   }
 
   @Test
   void sortsTheBestEstimateFirst() throws Exception {
-    onWindow(
-        () -> {
-          cluster.setRuns(
-              SampleRuns.estimated("a", 0.912, 0.85), SampleRuns.estimated("b", 0.8, 0.99));
-          TableColumn<RunRow, ?> accuracy =
-              table().getColumns().stream()
-                  .filter(column -> column.getId().equals("accuracy"))
-                  .findFirst()
-                  .orElseThrow();
-          accuracy.setSortType(TableColumn.SortType.ASCENDING);
-          table().getSortOrder().setAll(List.of(accuracy));
+    onWindow(() -> {
+      cluster.setRuns(SampleRuns.estimated("a", 0.912, 0.85), SampleRuns.estimated("b", 0.8, 0.99));
+      TableColumn<RunRow, ?> accuracy =
+          table().getColumns().stream()
+              .filter(column -> column.getId().equals("accuracy"))
+              .findFirst()
+              .orElseThrow();
+      accuracy.setSortType(TableColumn.SortType.ASCENDING);
+      table().getSortOrder().setAll(List.of(accuracy));
 
-          assertThat(accuracy.getSortType()).isEqualTo(TableColumn.SortType.DESCENDING);
-          assertThat(table().getItems()).containsExactly(row("a"), row("b"));
-          stage.getScene().getRoot().layout();
-          assertThat(line("a").lookupAll(".table-cell"))
-              .extracting(cell -> ((Labeled) cell).getText())
-              .contains("91 %");
-        });
+      assertThat(accuracy.getSortType()).isEqualTo(TableColumn.SortType.DESCENDING);
+      assertThat(table().getItems()).containsExactly(row("a"), row("b"));
+      stage.getScene().getRoot().layout();
+      assertThat(line("a").lookupAll(".table-cell"))
+          .extracting(cell -> ((Labeled) cell).getText())
+          .contains("91 %");
+    });
   }
 
   @Test
   void keepsTheSelectedRunWhenTheOrderIsReversed() throws Exception {
-    onWindow(
-        () -> {
-          TableColumn<RunRow, ?> name = table().getVisibleLeafColumn(1);
-          table().getSortOrder().setAll(List.of(name));
-          table().getSelectionModel().select(row("a"));
+    onWindow(() -> {
+      TableColumn<RunRow, ?> name = table().getVisibleLeafColumn(1);
+      table().getSortOrder().setAll(List.of(name));
+      table().getSelectionModel().select(row("a"));
 
-          name.setSortType(TableColumn.SortType.DESCENDING);
+      name.setSortType(TableColumn.SortType.DESCENDING);
 
-          assertThat(table().getItems())
-              .extracting(row -> row.run().runId())
-              .containsExactly("c", "b", "a");
-          assertThat(table().getSelectionModel().getSelectedItems()).containsExactly(row("a"));
-        });
+      assertThat(table().getItems())
+          .extracting(row -> row.run().runId())
+          .containsExactly("c", "b", "a");
+      assertThat(table().getSelectionModel().getSelectedItems()).containsExactly(row("a"));
+    });
   }
 
   /** Without a graphics card, such areas take most of the time of a frame. */
   @Test
   void paintsNoLargeAreaInATransparentColour() throws Exception {
-    onWindow(
-        () -> {
-          StyleSheets.apply(stage.getScene(), Theme.DARK);
-          stage.getScene().getRoot().applyCss();
-          stage.getScene().getRoot().layout();
+    onWindow(() -> {
+      StyleSheets.apply(stage.getScene(), Theme.DARK);
+      stage.getScene().getRoot().applyCss();
+      stage.getScene().getRoot().layout();
 
-          assertThat(page.node().lookupAll("*"))
-              .filteredOn(node -> node.getLayoutBounds().getWidth() > 500)
-              .filteredOn(node -> node.getLayoutBounds().getHeight() > 30)
-              .isNotEmpty()
-              .noneMatch(RunsPageTest::hasTransparentFill);
-        });
+      assertThat(page.node().lookupAll("*"))
+          .filteredOn(node -> node.getLayoutBounds().getWidth() > 500)
+          .filteredOn(node -> node.getLayoutBounds().getHeight() > 30)
+          .isNotEmpty()
+          .noneMatch(RunsPageTest::hasTransparentFill);
+    });
   }
 
   private static boolean hasTransparentFill(Node node) {

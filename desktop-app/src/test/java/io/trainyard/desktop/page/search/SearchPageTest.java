@@ -68,52 +68,48 @@ class SearchPageTest {
         ExampleSearches.search("wide", SearchState.RUNNING, 30, ExampleSearches.trials(30)));
     api.searches.add(
         ExampleSearches.search("first", SearchState.FINISHED, 9, ExampleSearches.trials(9)));
-    WindowThread.get(
-        () -> {
-          page = new SearchPage(window.context(cluster, folder), api);
-          VBox root = new VBox(page.node());
-          root.getChildren().addAll(page.actions());
-          stage = new Stage();
-          stage.setScene(new Scene(root, 900, 700));
-          StyleSheets.apply(stage.getScene(), Theme.DARK);
-          stage.show();
-          page.onShown();
-          window.tasks().doAll();
-          return page;
-        });
+    WindowThread.get(() -> {
+      page = new SearchPage(window.context(cluster, folder), api);
+      VBox root = new VBox(page.node());
+      root.getChildren().addAll(page.actions());
+      stage = new Stage();
+      stage.setScene(new Scene(root, 900, 700));
+      StyleSheets.apply(stage.getScene(), Theme.DARK);
+      stage.show();
+      page.onShown();
+      window.tasks().doAll();
+      return page;
+    });
   }
 
   @AfterEach
   void close() throws Exception {
-    WindowThread.get(
-        () -> {
-          page.close();
-          stage.close();
-          return page;
-        });
+    WindowThread.get(() -> {
+      page.close();
+      stage.close();
+      return page;
+    });
     master.close();
   }
 
   @Test
   void keepsTheSelectedTrialWhenTheSearchGoesOn() throws Exception {
     Object selected =
-        WindowThread.get(
-            () -> {
-              openSearch(0);
-              TableView<?> trials = table("#trials-table");
-              trials.getSelectionModel().select(4);
-              Object before = trials.getSelectionModel().getSelectedItem();
-              api.searches.set(
-                  0,
-                  ExampleSearches.search(
-                      "wide", SearchState.RUNNING, 40, ExampleSearches.trials(40)));
-              cluster.setRuns();
-              cluster.setRuns();
-              window.tasks().doAll();
-              assertThat(trials.getItems()).hasSize(40);
-              assertThat(trials.getSelectionModel().getSelectedItem()).isSameAs(before);
-              return before;
-            });
+        WindowThread.get(() -> {
+          openSearch(0);
+          TableView<?> trials = table("#trials-table");
+          trials.getSelectionModel().select(4);
+          Object before = trials.getSelectionModel().getSelectedItem();
+          api.searches.set(
+              0,
+              ExampleSearches.search("wide", SearchState.RUNNING, 40, ExampleSearches.trials(40)));
+          cluster.setRuns();
+          cluster.setRuns();
+          window.tasks().doAll();
+          assertThat(trials.getItems()).hasSize(40);
+          assertThat(trials.getSelectionModel().getSelectedItem()).isSameAs(before);
+          return before;
+        });
 
     assertThat(selected).isNotNull();
   }
@@ -122,13 +118,12 @@ class SearchPageTest {
   void opensTheBestRunFromTheTableAndFromItsButton() throws Exception {
     String best = Objects.requireNonNull(api.searches.get(0).bestRunId());
 
-    WindowThread.get(
-        () -> {
-          openSearch(0);
-          button("#open-best").fire();
-          table("#trials-table").getSelectionModel().selectFirst();
-          return enter(table("#trials-table"));
-        });
+    WindowThread.get(() -> {
+      openSearch(0);
+      button("#open-best").fire();
+      table("#trials-table").getSelectionModel().selectFirst();
+      return enter(table("#trials-table"));
+    });
 
     assertThat(window.opened()).containsExactly(best, best);
   }
@@ -162,11 +157,10 @@ class SearchPageTest {
       Platform.runLater(() -> fire("#cancel-search")); // Returns when the dialog is closed.
       WindowThread.get(() -> answer(answer));
     }
-    WindowThread.get(
-        () -> {
-          window.tasks().doAll();
-          return page;
-        });
+    WindowThread.get(() -> {
+      window.tasks().doAll();
+      return page;
+    });
 
     assertThat(api.commands).containsExactly("cancel id-wide");
   }
@@ -176,11 +170,10 @@ class SearchPageTest {
     WindowThread.get(() -> openSearch(1));
     Platform.runLater(() -> fire("#remove-search"));
     WindowThread.get(() -> answer(0));
-    WindowThread.get(
-        () -> {
-          window.tasks().doAll();
-          return page;
-        });
+    WindowThread.get(() -> {
+      window.tasks().doAll();
+      return page;
+    });
 
     assertThat(api.commands).containsExactly("remove id-first");
     assertThat(window.opened()).containsExactly("MODELS");
@@ -192,21 +185,19 @@ class SearchPageTest {
         TrainyardException.ofField(
             ErrorCode.INVALID_HYPERPARAMETER, "dropout", "dropout must be below 0.9.");
     List<String> refused =
-        WindowThread.get(
-            () -> {
-              fire("#start-search");
-              window.tasks().doAll();
-              return words();
-            });
+        WindowThread.get(() -> {
+          fire("#start-search");
+          window.tasks().doAll();
+          return words();
+        });
     assertThat(refused).contains("dropout must be below 0.9.");
 
     api.refusal = null;
-    WindowThread.get(
-        () -> {
-          fire("#start-search");
-          window.tasks().doAll();
-          return page;
-        });
+    WindowThread.get(() -> {
+      fire("#start-search");
+      window.tasks().doAll();
+      return page;
+    });
 
     assertThat(api.submitted).hasSize(1);
     assertThat(WindowThread.get(() -> page.title().getValue())).isEqualTo("new");
@@ -215,17 +206,16 @@ class SearchPageTest {
   @Test
   void aNewSearchOpensOnTheNewestDataset() throws Exception {
     api.datasets.add(Objects.requireNonNull(SampleOptions.photos().dataset()));
-    WindowThread.get(
-        () -> {
-          page.onHidden();
-          page.onShown();
+    WindowThread.get(() -> {
+      page.onHidden();
+      page.onShown();
 
-          window.tasks().doAll();
-          words();
-          fire("#start-search");
-          window.tasks().doAll();
-          return page;
-        });
+      window.tasks().doAll();
+      words();
+      fire("#start-search");
+      window.tasks().doAll();
+      return page;
+    });
 
     assertThat(api.submitted).extracting(SearchRequest::dataset).containsExactly("own");
   }
@@ -233,20 +223,19 @@ class SearchPageTest {
   @ParameterizedTest
   @CsvSource({"Start, 120", "Search for 10, 10"})
   void asksBeforeALongSearchAndKeepsTheFormAfterCancel(String reply, int minutes) throws Exception {
-    WindowThread.get(
-        () -> {
-          words();
-          TextField limit = (TextField) page.node().lookup("#search-minutes").lookup(".text-field");
-          limit.setText("120");
-          fire("#start-search");
-          assertThat(DialogAnswers.answer("Cancel", window.tasks()::doAll))
-              .contains("This takes about 2 hours");
-          assertThat(api.submitted).isEmpty();
-          assertThat(limit.getText()).isEqualTo("120");
+    WindowThread.get(() -> {
+      words();
+      TextField limit = (TextField) page.node().lookup("#search-minutes").lookup(".text-field");
+      limit.setText("120");
+      fire("#start-search");
+      assertThat(DialogAnswers.answer("Cancel", window.tasks()::doAll))
+          .contains("This takes about 2 hours");
+      assertThat(api.submitted).isEmpty();
+      assertThat(limit.getText()).isEqualTo("120");
 
-          fire("#start-search");
-          return DialogAnswers.answer(reply, window.tasks()::doAll);
-        });
+      fire("#start-search");
+      return DialogAnswers.answer(reply, window.tasks()::doAll);
+    });
 
     assertThat(api.submitted).extracting(SearchRequest::minutes).containsExactly(minutes);
     assertThat(window.failures()).isEmpty();

@@ -20,16 +20,15 @@ class VariedHyperparameterRowsTest {
     List<Object> free = List.copyOf(form.free());
 
     List<Object> offered =
-        WindowThread.get(
-            () -> {
-              Node rows = new VariedHyperparameterRows(form, new SearchTexts(texts));
-              ((MenuButton) rows.lookup("#add-hyperparameter")).getItems().get(1).fire();
-              return rows.lookupAll(".combo-box").stream()
-                  .map(node -> (ComboBox<?>) node)
-                  .filter(choice -> free.get(1).equals(choice.getValue()))
-                  .flatMap(choice -> choice.getItems().stream().map(Object.class::cast))
-                  .toList();
-            });
+        WindowThread.get(() -> {
+          Node rows = new VariedHyperparameterRows(form, new SearchTexts(texts));
+          ((MenuButton) rows.lookup("#add-hyperparameter")).getItems().get(1).fire();
+          return rows.lookupAll(".combo-box").stream()
+              .map(node -> (ComboBox<?>) node)
+              .filter(choice -> free.get(1).equals(choice.getValue()))
+              .flatMap(choice -> choice.getItems().stream().map(Object.class::cast))
+              .toList();
+        });
 
     assertThat(offered).hasSizeGreaterThan(10).isEqualTo(free);
   }

@@ -20,11 +20,10 @@ class ClusterDiagramTest {
   @BeforeAll
   static void toolkit() throws Exception {
     WindowThread.start();
-    WindowThread.get(
-        () -> {
-          StyleSheets.loadFonts();
-          return true;
-        });
+    WindowThread.get(() -> {
+      StyleSheets.loadFonts();
+      return true;
+    });
   }
 
   @Test
@@ -36,15 +35,14 @@ class ClusterDiagramTest {
     ClusterDiagram diagram = WindowThread.get(ClusterDiagram::new);
 
     List<String> cutOff =
-        WindowThread.get(
-            () -> {
-              VBox root = new VBox(diagram);
-              StyleSheets.apply(new Scene(root, WIDTH, 500), Theme.LIGHT);
-              diagram.show(List.of(List.of(service("master-1")), stores));
-              root.applyCss();
-              root.layout();
-              return CutOffTexts.in(root);
-            });
+        WindowThread.get(() -> {
+          VBox root = new VBox(diagram);
+          StyleSheets.apply(new Scene(root, WIDTH, 500), Theme.LIGHT);
+          diagram.show(List.of(List.of(service("master-1")), stores));
+          root.applyCss();
+          root.layout();
+          return CutOffTexts.in(root);
+        });
 
     assertThat(cutOff).isEmpty();
     assertThat(

@@ -77,11 +77,10 @@ class ComputersCardTest {
     connection.setState(new ConnectionState.Lost("test", Instant.EPOCH, ""));
 
     assertThat(
-            WindowThread.get(
-                () -> {
-                  card.showButtons();
-                  return card.lookupAll(".service-node");
-                }))
+            WindowThread.get(() -> {
+              card.showButtons();
+              return card.lookupAll(".service-node");
+            }))
         .isEmpty();
   }
 
@@ -102,14 +101,13 @@ class ComputersCardTest {
             List.of(computer("desk", "IDLE", "NO_RUN"), computer("laptop", state, reason))));
     LocalClusterControl control = new LocalClusterControl(TrainyardHome.open(folder), Map.of());
     WindowThread.start();
-    return WindowThread.get(
-        () -> {
-          ComputersCard card =
-              new ComputersCard(window.context(connection, folder), control, name -> {});
-          card.poll();
-          window.tasks().doAll();
-          return card;
-        });
+    return WindowThread.get(() -> {
+      ComputersCard card =
+          new ComputersCard(window.context(connection, folder), control, name -> {});
+      card.poll();
+      window.tasks().doAll();
+      return card;
+    });
   }
 
   private static ComputerView computer(String name, String state, @Nullable String reason) {

@@ -16,15 +16,14 @@ class InvitationFormTest {
     WindowThread.start();
 
     List<InvitationLimits> chosen =
-        WindowThread.get(
-            () -> {
-              InvitationForm form = new InvitationForm(new Translations(Language.ENGLISH), "");
-              InvitationLimits first = form.limits();
-              for (String id : List.of("#invited-computers", "#invited-hours")) {
-                ((ComboBox<?>) form.lookup(id)).getSelectionModel().selectLast();
-              }
-              return List.of(first, form.limits());
-            });
+        WindowThread.get(() -> {
+          InvitationForm form = new InvitationForm(new Translations(Language.ENGLISH), "");
+          InvitationLimits first = form.limits();
+          for (String id : List.of("#invited-computers", "#invited-hours")) {
+            ((ComboBox<?>) form.lookup(id)).getSelectionModel().selectLast();
+          }
+          return List.of(first, form.limits());
+        });
 
     assertThat(chosen)
         .containsExactly(new InvitationLimits(1, 1440), new InvitationLimits(50, 10_080));

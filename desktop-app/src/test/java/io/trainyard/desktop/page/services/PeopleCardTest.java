@@ -101,36 +101,34 @@ class PeopleCardTest {
   }
 
   private String problemWith(String name, String limit) throws Exception {
-    return WindowThread.get(
-        () -> {
-          Label over = new Label();
-          new Stage().setScene(new Scene(over));
-          Person usual = new Person("", Role.MEMBER, null, null, List.of());
-          new PersonDialog(new Translations(Language.ENGLISH), usual)
-              .show(over, "Invite", "Yes", answers::add);
-          Window dialog =
-              Window.getWindows().stream()
-                  .filter(shown -> shown.getScene().lookup("#person-name") != null)
-                  .findFirst()
-                  .orElseThrow();
-          DialogPane pane = (DialogPane) dialog.getScene().getRoot();
-          ((TextField) pane.lookup("#person-name")).setText(name);
-          ((TextField) pane.lookup("#person-limit")).setText(limit);
-          ((Button) pane.lookupButton(pane.getButtonTypes().get(0))).fire();
-          dialog.hide();
-          return ((Label) pane.lookup(".danger-text")).getText();
-        });
+    return WindowThread.get(() -> {
+      Label over = new Label();
+      new Stage().setScene(new Scene(over));
+      Person usual = new Person("", Role.MEMBER, null, null, List.of());
+      new PersonDialog(new Translations(Language.ENGLISH), usual)
+          .show(over, "Invite", "Yes", answers::add);
+      Window dialog =
+          Window.getWindows().stream()
+              .filter(shown -> shown.getScene().lookup("#person-name") != null)
+              .findFirst()
+              .orElseThrow();
+      DialogPane pane = (DialogPane) dialog.getScene().getRoot();
+      ((TextField) pane.lookup("#person-name")).setText(name);
+      ((TextField) pane.lookup("#person-limit")).setText(limit);
+      ((Button) pane.lookupButton(pane.getButtonTypes().get(0))).fire();
+      dialog.hide();
+      return ((Label) pane.lookup(".danger-text")).getText();
+    });
   }
 
   private PeopleCard cardOf(Person me, Person... people) throws Exception {
     listed = List.of(people);
-    return WindowThread.get(
-        () -> {
-          connection.setRunsFor(Rights.unlimited(me));
-          PeopleCard card = new PeopleCard(window.context(connection, folder), () -> {});
-          card.poll();
-          window.tasks().doAll();
-          return card;
-        });
+    return WindowThread.get(() -> {
+      connection.setRunsFor(Rights.unlimited(me));
+      PeopleCard card = new PeopleCard(window.context(connection, folder), () -> {});
+      card.poll();
+      window.tasks().doAll();
+      return card;
+    });
   }
 }

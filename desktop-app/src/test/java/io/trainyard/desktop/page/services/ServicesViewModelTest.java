@@ -105,10 +105,9 @@ class ServicesViewModelTest {
   private static ServicesViewModel embedded(Health.State workers) {
     List<Health.Dependency> checks =
         Stream.of("kafka", "cassandra", "redis", "storage", "workers")
-            .map(
-                name ->
-                    Health.Dependency.of(
-                        name, name.equals("workers") ? workers : Health.State.UP, null, null))
+            .map(name ->
+                Health.Dependency.of(
+                    name, name.equals("workers") ? workers : Health.State.UP, null, null))
             .toList();
     Health health =
         new Health(workers, "master-1", "master", "1", 1, checks, null, Health.EMBEDDED);

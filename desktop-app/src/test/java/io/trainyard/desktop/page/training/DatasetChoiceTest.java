@@ -39,15 +39,14 @@ class DatasetChoiceTest {
               "/api/v1/datasets/own",
               ((ObjectNode) SampleOptions.stored("own", 1)).put("id", "v1"));
 
-      WindowThread.get(
-          () -> {
-            NewTrainingPage page =
-                new NewTrainingPage(window.context(new FakeConnection(master.client()), folder));
-            page.trainOn("own@1");
-            page.onShown();
-            window.tasks().doAll();
-            return page;
-          });
+      WindowThread.get(() -> {
+        NewTrainingPage page =
+            new NewTrainingPage(window.context(new FakeConnection(master.client()), folder));
+        page.trainOn("own@1");
+        page.onShown();
+        window.tasks().doAll();
+        return page;
+      });
 
       assertThat(master.requests()).contains("GET /api/v1/datasets/v1/defaults");
     }
@@ -59,10 +58,9 @@ class DatasetChoiceTest {
     FakeWindow window = new FakeWindow();
     List<ModelDefaultsView> models =
         ModelType.mostAccurateFirst().stream()
-            .map(
-                type ->
-                    new ModelDefaultsView(
-                        type, Hyperparameters.defaultsOf(type).withLearningRate(0.003), null, null))
+            .map(type ->
+                new ModelDefaultsView(
+                    type, Hyperparameters.defaultsOf(type).withLearningRate(0.003), null, null))
             .toList();
     try (TestMaster master = new TestMaster()) {
       master
@@ -71,18 +69,16 @@ class DatasetChoiceTest {
               "/api/v1/datasets/mnist/defaults",
               SampleOptions.defaults("mnist", models, SampleOptions.longTraining()));
       List<String> fields =
-          WindowThread.get(
-              () -> {
-                NewTrainingPage page =
-                    new NewTrainingPage(
-                        window.context(new FakeConnection(master.client()), folder));
-                page.onShown();
-                window.tasks().doAll();
-                Node root = ((ScrollPane) page.node()).getContent();
-                return root.lookupAll(".text-field").stream()
-                    .map(field -> ((TextField) field).getText())
-                    .toList();
-              });
+          WindowThread.get(() -> {
+            NewTrainingPage page =
+                new NewTrainingPage(window.context(new FakeConnection(master.client()), folder));
+            page.onShown();
+            window.tasks().doAll();
+            Node root = ((ScrollPane) page.node()).getContent();
+            return root.lookupAll(".text-field").stream()
+                .map(field -> ((TextField) field).getText())
+                .toList();
+          });
       assertThat(fields).contains("0.003");
     }
   }
@@ -96,23 +92,21 @@ class DatasetChoiceTest {
           .on("/api/v1/datasets", Map.of("datasets", List.of(SampleOptions.stored("own", 1))))
           .on("/api/v1/datasets/", Problem.of(ErrorCode.NOT_FOUND, "It is gone."));
       List<String> notices =
-          WindowThread.get(
-              () -> {
-                PageContext context = window.context(new FakeConnection(master.client()), folder);
-                DatasetChoice choice =
-                    new DatasetChoice(context, new NewTrainingViewModel(context.texts()), () -> {});
-                choice.load();
-                window.tasks().doAll();
-                return Stream.of("own", "mnist")
-                    .map(
-                        name -> {
-                          choice.select(name);
-                          window.tasks().doAll();
-                          choice.showFacts();
-                          return ((Label) choice.reason()).getText();
-                        })
-                    .toList();
-              });
+          WindowThread.get(() -> {
+            PageContext context = window.context(new FakeConnection(master.client()), folder);
+            DatasetChoice choice =
+                new DatasetChoice(context, new NewTrainingViewModel(context.texts()), () -> {});
+            choice.load();
+            window.tasks().doAll();
+            return Stream.of("own", "mnist")
+                .map(name -> {
+                  choice.select(name);
+                  window.tasks().doAll();
+                  choice.showFacts();
+                  return ((Label) choice.reason()).getText();
+                })
+                .toList();
+          });
       assertThat(notices.get(0)).contains("could not be loaded");
       assertThat(notices.get(1)).isEmpty();
     }

@@ -60,12 +60,11 @@ class EditLayersTest {
   @AfterEach
   void close() throws Exception {
     // Closing its owner would make an open editor ask its question.
-    WaitForAsyncUtils.asyncFx(
-            () ->
-                List.copyOf(
-                        Window.getWindows()
-                            .filtered(open -> open.getScene().getRoot() instanceof DialogPane))
-                    .forEach(Window::hide))
+    WaitForAsyncUtils.asyncFx(() ->
+            List.copyOf(
+                    Window.getWindows()
+                        .filtered(open -> open.getScene().getRoot() instanceof DialogPane))
+                .forEach(Window::hide))
         .get();
     FxToolkit.cleanupStages();
     master.close();

@@ -59,62 +59,58 @@ class MasterCheckTest {
 
   @Test
   void showsARefusalBeforeTrainUntilTheSettingIsMended() throws Exception {
-    onPage(
-        page -> {
-          type(page, DEEP, TOO_DEEP);
+    onPage(page -> {
+      type(page, DEEP, TOO_DEEP);
 
-          assertThat(page.lookup("#start").isDisabled()).isTrue();
-          assertThat(problem(page)).endsWith("pictures need at least 94 rows and columns.");
-          assertThat(isRecommended(page)).isFalse();
-          assertThat(master.body("/api/v1/tasks/")).contains("[16,32,64,128,256]");
+      assertThat(page.lookup("#start").isDisabled()).isTrue();
+      assertThat(problem(page)).endsWith("pictures need at least 94 rows and columns.");
+      assertThat(isRecommended(page)).isFalse();
+      assertThat(master.body("/api/v1/tasks/")).contains("[16,32,64,128,256]");
 
-          type(page, "", Map.of());
+      type(page, "", Map.of());
 
-          assertThat(page.lookup("#start").isDisabled()).isFalse();
-          assertThat(problem(page)).isEmpty();
-          assertThat(isRecommended(page)).isTrue();
-        });
+      assertThat(page.lookup("#start").isDisabled()).isFalse();
+      assertThat(problem(page)).isEmpty();
+      assertThat(isRecommended(page)).isTrue();
+    });
   }
 
   @Test
   void aChangedNetworkIsNotRecommendedAndAnOlderMasterDoesNotBlockIt() throws Exception {
-    onPage(
-        page -> {
-          type(page, "4", Problem.of(ErrorCode.NOT_FOUND, "There is no such route."));
+    onPage(page -> {
+      type(page, "4", Problem.of(ErrorCode.NOT_FOUND, "There is no such route."));
 
-          assertThat(page.lookup("#start").isDisabled()).isFalse();
-          assertThat(isRecommended(page)).isFalse();
-        });
+      assertThat(page.lookup("#start").isDisabled()).isFalse();
+      assertThat(isRecommended(page)).isFalse();
+    });
   }
 
   @Test
   void aLateRefusalOfEarlierSettingsIsNotShown() throws Exception {
-    onPage(
-        page -> {
-          answer.set(TOO_DEEP);
-          filters(page).setText(DEEP);
-          filters(page).setText("8");
-          filters(page).setText("4");
-          assertThat(window.tasks().waiting()).as("one check and one preview").isEqualTo(2);
-          window.tasks().doOne();
-          window.tasks().doOne();
+    onPage(page -> {
+      answer.set(TOO_DEEP);
+      filters(page).setText(DEEP);
+      filters(page).setText("8");
+      filters(page).setText("4");
+      assertThat(window.tasks().waiting()).as("one check and one preview").isEqualTo(2);
+      window.tasks().doOne();
+      window.tasks().doOne();
 
-          assertThat(problem(page)).isEmpty();
-          assertThat(window.tasks().waiting()).as("those of the newest settings").isEqualTo(2);
-        });
+      assertThat(problem(page)).isEmpty();
+      assertThat(window.tasks().waiting()).as("those of the newest settings").isEqualTo(2);
+    });
   }
 
   @Test
   void aRaceStartsNoRunIfOneOfItsModelsIsRefused() throws Exception {
     master.on("/api/v1/tasks/LSTM", TOO_DEEP);
-    onPage(
-        page -> {
-          ((Button) page.lookup("#race")).fire();
-          window.tasks().doAll();
+    onPage(page -> {
+      ((Button) page.lookup("#race")).fire();
+      window.tasks().doAll();
 
-          assertThat(problem(page)).contains("94 rows");
-          assertThat(master.requests()).noneMatch(request -> request.contains("send_task"));
-        });
+      assertThat(problem(page)).contains("94 rows");
+      assertThat(master.requests()).noneMatch(request -> request.contains("send_task"));
+    });
   }
 
   @Test
@@ -122,17 +118,16 @@ class MasterCheckTest {
     master
         .on(SampleNetworks.PATH, SampleNetworks.plain())
         .on("/send_task/", new SubmitAnswer("b", "accepted", RunState.QUEUED, "", ""));
-    onPage(
-        page -> {
-          assertThat(race(page, "Cancel")).contains("This takes about 15 minutes");
+    onPage(page -> {
+      assertThat(race(page, "Cancel")).contains("This takes about 15 minutes");
 
-          assertNothingHasStarted(page);
-          assertThat(problem(page)).isEmpty();
+      assertNothingHasStarted(page);
+      assertThat(problem(page)).isEmpty();
 
-          race(page, "Start");
+      race(page, "Start");
 
-          assertThat(master.requests()).filteredOn(it -> it.contains("send_task")).hasSize(3);
-        });
+      assertThat(master.requests()).filteredOn(it -> it.contains("send_task")).hasSize(3);
+    });
   }
 
   @Test
@@ -140,13 +135,12 @@ class MasterCheckTest {
     master
         .on(SampleNetworks.PATH, Problem.of(ErrorCode.INTERNAL, "The estimate has failed."))
         .on("/send_task/", new SubmitAnswer("b", "accepted", RunState.QUEUED, "", ""));
-    onPage(
-        page -> {
-          race(page, "Start");
+    onPage(page -> {
+      race(page, "Start");
 
-          assertNothingHasStarted(page);
-          assertThat(problem(page)).isNotEmpty();
-        });
+      assertNothingHasStarted(page);
+      assertThat(problem(page)).isNotEmpty();
+    });
   }
 
   private List<String> race(Node page, String reply) {

@@ -160,14 +160,13 @@ class NewTrainingPageTest {
   @Test
   void opensAtItsTop() throws Exception {
     double position =
-        WindowThread.get(
-            () -> {
-              NewTrainingPage page = page();
-              ScrollPane scroll = (ScrollPane) page.node();
-              scroll.setVvalue(1);
-              page.onShown();
-              return scroll.getVvalue();
-            });
+        WindowThread.get(() -> {
+          NewTrainingPage page = page();
+          ScrollPane scroll = (ScrollPane) page.node();
+          scroll.setVvalue(1);
+          page.onShown();
+          return scroll.getVvalue();
+        });
 
     assertThat(position).isZero();
   }
@@ -273,14 +272,13 @@ class NewTrainingPageTest {
   }
 
   private Object visit(NewTrainingPage page, Runnable before) throws Exception {
-    return WindowThread.get(
-        () -> {
-          before.run();
-          page.onShown();
-          window.tasks().doAll();
-          page.onHidden();
-          return ((ComboBox<?>) find(page, "#dataset")).getValue();
-        });
+    return WindowThread.get(() -> {
+      before.run();
+      page.onShown();
+      window.tasks().doAll();
+      page.onHidden();
+      return ((ComboBox<?>) find(page, "#dataset")).getValue();
+    });
   }
 
   private void storeTable(ModelDefaultsView defaults) throws IOException {

@@ -58,20 +58,19 @@ class TimeChoiceTest {
 
   @Test
   void offersEachTimeAndLeavesTheNetworkAndTheEpochsToTheMaster() throws Exception {
-    inPage(
-        () -> {
-          assertThat(text("#time-quick")).isEqualTo("Quick\nabout a minute");
-          assertThat(text("#time-standard")).isEqualTo("Standard\nabout 5 minutes");
-          assertThat(text("#time-best")).isEqualTo("Best\nabout 25 minutes");
-          type("#epochs", "3");
-          fire("#time-best");
-          assertThat(field("#epochs").getText()).isEqualTo("40");
-          assertThat(field("#epochs").isDisabled()).isTrue();
-          assertThat(content.lookupAll(".label"))
-              .map(label -> ((Labeled) label).getText())
-              .anyMatch(text -> text.contains("follows the clock. It ends after 25m"));
-          fire("#start");
-        });
+    inPage(() -> {
+      assertThat(text("#time-quick")).isEqualTo("Quick\nabout a minute");
+      assertThat(text("#time-standard")).isEqualTo("Standard\nabout 5 minutes");
+      assertThat(text("#time-best")).isEqualTo("Best\nabout 25 minutes");
+      type("#epochs", "3");
+      fire("#time-best");
+      assertThat(field("#epochs").getText()).isEqualTo("40");
+      assertThat(field("#epochs").isDisabled()).isTrue();
+      assertThat(content.lookupAll(".label"))
+          .map(label -> ((Labeled) label).getText())
+          .anyMatch(text -> text.contains("follows the clock. It ends after 25m"));
+      fire("#start");
+    });
 
     assertThat(master.body("/send_task/"))
         .contains("\"time\":\"best\"")
@@ -80,32 +79,30 @@ class TimeChoiceTest {
 
   @Test
   void keepsAnEditThatOnlyTheTimeHasMadeOne() throws Exception {
-    inPage(
-        () -> {
-          type("#own-time", "1h");
-          ComboBox<?> schedule = (ComboBox<?>) content.lookup("#setting-schedule");
-          assertThat(schedule.getValue()).isEqualTo("cosine");
-          schedule.getSelectionModel().select(schedule.getItems().indexOf("constant"));
-          window.tasks().doAll();
-          fire("#start");
-        });
+    inPage(() -> {
+      type("#own-time", "1h");
+      ComboBox<?> schedule = (ComboBox<?>) content.lookup("#setting-schedule");
+      assertThat(schedule.getValue()).isEqualTo("cosine");
+      schedule.getSelectionModel().select(schedule.getItems().indexOf("constant"));
+      window.tasks().doAll();
+      fire("#start");
+    });
 
     assertThat(master.body("/send_task/")).contains("\"time\":\"1h\"", "\"schedule\":\"constant\"");
   }
 
   @Test
   void standardBringsTheDefaultsBack() throws Exception {
-    inPage(
-        () -> {
-          type("#own-time", "30");
-          assertThat(content.lookup("#start").isDisabled()).isTrue();
-          fire("#time-quick");
-          assertThat(field("#own-time").getText()).isEmpty();
-          fire("#time-standard");
-          assertThat(field("#epochs").getText()).isEqualTo("9");
-          assertThat(text("#choice")).contains("about 5 minutes", "mirrors the pictures");
-          fire("#start");
-        });
+    inPage(() -> {
+      type("#own-time", "30");
+      assertThat(content.lookup("#start").isDisabled()).isTrue();
+      fire("#time-quick");
+      assertThat(field("#own-time").getText()).isEmpty();
+      fire("#time-standard");
+      assertThat(field("#epochs").getText()).isEqualTo("9");
+      assertThat(text("#choice")).contains("about 5 minutes", "mirrors the pictures");
+      fire("#start");
+    });
 
     assertThat(master.body("/send_task/")).doesNotContain("time", "schedule", "convnet-small");
   }
@@ -114,11 +111,10 @@ class TimeChoiceTest {
   void hidesQuickIfItIsNoQuicker() throws Exception {
     quickIsQuicker = false;
 
-    inPage(
-        () -> {
-          assertThat(content.lookup("#time-choice").isVisible()).isTrue();
-          assertThat(content.lookup("#time-quick").isVisible()).isFalse();
-        });
+    inPage(() -> {
+      assertThat(content.lookup("#time-choice").isVisible()).isTrue();
+      assertThat(content.lookup("#time-quick").isVisible()).isFalse();
+    });
   }
 
   @Test

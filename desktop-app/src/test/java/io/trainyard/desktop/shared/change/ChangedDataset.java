@@ -46,12 +46,11 @@ final class ChangedDataset implements AutoCloseable {
     versions.add(Objects.requireNonNull(kind.dataset()));
     changes = new DatasetChanges(window.context(new FakeConnection(master.client()), folder));
     master.onEach(VERSIONS, this::answer);
-    act(
-        () -> {
-          page.getChildren().add(new ChangeBar(changes, page, /* savesOnly= */ true));
-          StyleSheets.apply(new Scene(page, 760, 520), Theme.LIGHT);
-          changes.open("id", Optional.of("a"));
-        });
+    act(() -> {
+      page.getChildren().add(new ChangeBar(changes, page, /* savesOnly= */ true));
+      StyleSheets.apply(new Scene(page, 760, 520), Theme.LIGHT);
+      changes.open("id", Optional.of("a"));
+    });
   }
 
   /** Saving and listing share a path. */
@@ -76,38 +75,35 @@ final class ChangedDataset implements AutoCloseable {
   /** Presses a button that saves, and returns what it has sent. */
   String save(String button, Object answer) throws Exception {
     savingAnswers.add(answer);
-    return WindowThread.get(
-        () -> {
-          window.tasks().doAll();
-          saving = true;
-          ((Button) page.lookup(button)).fire();
-          while (saving) {
-            window.tasks().doOne();
-          }
-          String sent = master.body(VERSIONS);
-          window.tasks().doAll();
-          return Objects.requireNonNull(sent);
-        });
+    return WindowThread.get(() -> {
+      window.tasks().doAll();
+      saving = true;
+      ((Button) page.lookup(button)).fire();
+      while (saving) {
+        window.tasks().doOne();
+      }
+      String sent = master.body(VERSIONS);
+      window.tasks().doAll();
+      return Objects.requireNonNull(sent);
+    });
   }
 
   void act(Runnable action) throws Exception {
-    WindowThread.get(
-        () -> {
-          action.run();
-          window.tasks().doAll();
-          page.applyCss();
-          page.layout();
-          return page;
-        });
+    WindowThread.get(() -> {
+      action.run();
+      window.tasks().doAll();
+      page.applyCss();
+      page.layout();
+      return page;
+    });
   }
 
   List<String> texts() throws Exception {
-    return WindowThread.get(
-        () ->
-            visible(page)
-                .filter(Labeled.class::isInstance)
-                .map(node -> ((Labeled) node).getText())
-                .toList());
+    return WindowThread.get(() ->
+        visible(page)
+            .filter(Labeled.class::isInstance)
+            .map(node -> ((Labeled) node).getText())
+            .toList());
   }
 
   private static Stream<Node> visible(Node node) {

@@ -58,15 +58,14 @@ class DatasetChangesTest {
 
   @Test
   void theBarCountsTheChangesAndUndoTakesOneBack() throws Exception {
-    own.act(
-        () -> {
-          mistake(0).accept();
-          mistake(1).relabel("a", "b");
-          mistake(2).keep();
-          mistake(3).relabel("a", "a");
+    own.act(() -> {
+      mistake(0).accept();
+      mistake(1).relabel("a", "b");
+      mistake(2).keep();
+      mistake(3).relabel("a", "a");
 
-          mistake(5).leaveOut();
-        });
+      mistake(5).leaveOut();
+    });
     assertThat(own.texts())
         .contains("Not saved yet: 2 labels corrected · 2 confirmed · 1 left out");
 
@@ -159,10 +158,9 @@ class DatasetChangesTest {
   @Test
   void rowsOfATableThatWasEditedMeanwhileAreNotSent() throws Exception {
     Path table = Files.writeString(folder.resolve("new.csv"), "a\n1\n");
-    own.act(
-        () ->
-            own.changes.change(
-                draft -> draft.with(List.of(Decision.label(Subject.within(table, "1", 5), "b")))));
+    own.act(() ->
+        own.changes.change(
+            draft -> draft.with(List.of(Decision.label(Subject.within(table, "1", 5), "b")))));
 
     own.act(() -> ((Button) own.page.lookup("#train-again")).fire());
 
@@ -188,13 +186,10 @@ class DatasetChangesTest {
   /** Opens the dataset anew, with the cards that offer changes. */
   private void masterAllows(AllowedChanges allowed) throws Exception {
     own.versions.set(0, own.versions.get(0).withAllowedChanges(allowed));
-    own.act(
-        () -> {
-          own.page
-              .getChildren()
-              .addAll(new VersionsCard(own.changes), new NewItemsCard(own.changes));
-          own.changes.open("id", Optional.of("b"));
-        });
+    own.act(() -> {
+      own.page.getChildren().addAll(new VersionsCard(own.changes), new NewItemsCard(own.changes));
+      own.changes.open("id", Optional.of("b"));
+    });
   }
 
   @Test
@@ -257,12 +252,11 @@ class DatasetChangesTest {
     own.master.on("/api/v1/datasets/gone", Problem.of(ErrorCode.NOT_FOUND, "It is gone."));
     List<Boolean> taken = new ArrayList<>();
 
-    own.act(
-        () -> {
-          own.changes.open("gone", Optional.empty());
-          own.changes.open("id", Optional.empty());
-          own.changes.whenLoaded(() -> taken.add(own.changes.takesItems()));
-        });
+    own.act(() -> {
+      own.changes.open("gone", Optional.empty());
+      own.changes.open("id", Optional.empty());
+      own.changes.whenLoaded(() -> taken.add(own.changes.takesItems()));
+    });
 
     assertThat(taken).containsExactly(true);
   }

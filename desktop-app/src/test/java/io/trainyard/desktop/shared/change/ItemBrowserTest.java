@@ -45,12 +45,11 @@ class ItemBrowserTest {
   void open() throws Exception {
     own = new ChangedDataset(folder, SampleOptions.photos());
     own.master.onQuery(ITEMS, query -> answers.apply(query));
-    own.act(
-        () -> {
-          browser = new ItemBrowser(own.changes);
-          VBox.setVgrow(browser, Priority.ALWAYS);
-          own.page.getChildren().add(browser);
-        });
+    own.act(() -> {
+      browser = new ItemBrowser(own.changes);
+      VBox.setVgrow(browser, Priority.ALWAYS);
+      own.page.getChildren().add(browser);
+    });
     act(() -> browser.show("id", List.of("a", "b"), ANSWERED));
   }
 
@@ -85,10 +84,8 @@ class ItemBrowserTest {
             "id",
             TOTAL,
             IntStream.range(offset, Math.min(TOTAL, offset + limit))
-                .mapToObj(
-                    at ->
-                        new ItemList.Item(
-                            "training", at, item.apply(at), "b", 0.9, at == 1, List.of()))
+                .mapToObj(at ->
+                    new ItemList.Item("training", at, item.apply(at), "b", 0.9, at == 1, List.of()))
                 .toList());
   }
 
@@ -100,12 +97,11 @@ class ItemBrowserTest {
   }
 
   private void press(KeyCode key, boolean shift) throws Exception {
-    act(
-        () ->
-            browser
-                .lookup(".item-grid")
-                .fireEvent(
-                    new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, shift, false, false, false)));
+    act(() ->
+        browser
+            .lookup(".item-grid")
+            .fireEvent(
+                new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, shift, false, false, false)));
   }
 
   private Map<String, Decision> decisions() {
@@ -211,11 +207,10 @@ class ItemBrowserTest {
     press(KeyCode.END, false);
     down = false;
 
-    act(
-        () ->
-            browser.getChildren().stream()
-                .filter(Button.class::isInstance)
-                .forEach(node -> ((Button) node).fire()));
+    act(() ->
+        browser.getChildren().stream()
+            .filter(Button.class::isInstance)
+            .forEach(node -> ((Button) node).fire()));
 
     assertThat(own.texts()).contains("99999.png").doesNotContain("It broke.");
   }

@@ -63,11 +63,10 @@ class NewItemsViewModelTest {
       own.master.on(PREDICTIONS, answers(0.99, 0.55, 0.8));
       NewItemsViewModel items = new NewItemsViewModel(own.changes);
 
-      own.act(
-          () -> {
-            items.setActive(true);
-            items.add(List.of(folder.resolve("more")));
-          });
+      own.act(() -> {
+        items.setActive(true);
+        items.add(List.of(folder.resolve("more")));
+      });
 
       assertThat(items.items().get())
           .map(NewItem::name)
@@ -113,12 +112,11 @@ class NewItemsViewModelTest {
     NewItemsViewModel items = new NewItemsViewModel(own.changes);
     own.act(() -> items.add(List.of(folder.resolve("more"))));
     Draft mine = own.changes.draft().get();
-    own.act(
-        () -> {
-          items.setActive(true);
-          assertThat(items.proposals().proposing().get()).isPresent();
-          own.changes.open(other, Optional.empty());
-        });
+    own.act(() -> {
+      items.setActive(true);
+      assertThat(items.proposals().proposing().get()).isPresent();
+      own.changes.open(other, Optional.empty());
+    });
     return mine;
   }
 
@@ -128,11 +126,10 @@ class NewItemsViewModelTest {
     try (ChangedDataset own = new ChangedDataset(folder, SampleOptions.photos())) {
       NewItemsViewModel items = new NewItemsViewModel(own.changes);
 
-      own.act(
-          () -> {
-            items.add(List.of(folder.resolve("more")));
-            own.changes.open("other", Optional.empty());
-          });
+      own.act(() -> {
+        items.add(List.of(folder.resolve("more")));
+        own.changes.open("other", Optional.empty());
+      });
 
       assertThat(own.changes.draft().get()).isEqualTo(Draft.EMPTY);
       assertThat(own.changes.stored("id").summary().added()).isEqualTo(1);
@@ -149,11 +146,10 @@ class NewItemsViewModelTest {
           PREDICTIONS, new TrainyardException(ErrorCode.NOT_FOUND, "No model.").problem());
       NewItemsViewModel items = new NewItemsViewModel(own.changes);
 
-      own.act(
-          () -> {
-            items.setActive(true);
-            items.add(List.of(table));
-          });
+      own.act(() -> {
+        items.setActive(true);
+        items.add(List.of(table));
+      });
       own.act(() -> items.labelTheRest("b"));
 
       assertThat(own.changes.draft().get().changesAnything()).isFalse();
@@ -168,11 +164,10 @@ class NewItemsViewModelTest {
       own.master.on(PREDICTIONS, Problem.of(ErrorCode.INVALID_DATASET, "It has other columns."));
       NewItemsViewModel items = new NewItemsViewModel(own.changes);
 
-      own.act(
-          () -> {
-            items.setActive(true);
-            items.add(List.of(table));
-          });
+      own.act(() -> {
+        items.setActive(true);
+        items.add(List.of(table));
+      });
 
       assertThat(own.changes.draft().get()).isEqualTo(Draft.EMPTY);
       assertThat(own.window.notifications().get(0).text())
@@ -189,11 +184,10 @@ class NewItemsViewModelTest {
           PREDICTIONS, new TrainyardException(ErrorCode.NOT_FOUND, "No model.").problem());
       NewItemsViewModel items = new NewItemsViewModel(own.changes);
 
-      own.act(
-          () -> {
-            items.setActive(true);
-            items.add(List.of(folder.resolve("more")));
-          });
+      own.act(() -> {
+        items.setActive(true);
+        items.add(List.of(folder.resolve("more")));
+      });
 
       assertThat(items.proposals().failure().get()).isPresent();
       assertThat(items.undecided()).map(NewItem::name).containsExactly("1.png");

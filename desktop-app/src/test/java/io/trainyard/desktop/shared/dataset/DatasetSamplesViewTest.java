@@ -23,15 +23,14 @@ class DatasetSamplesViewTest {
         Collections.nCopies(5, ItemSample.clip("dog", PlainWav.of(new float[1])));
 
     long visible =
-        WindowThread.get(
-            () -> {
-              DatasetSamplesView view = new DatasetSamplesView(new Translations(Language.ENGLISH));
-              view.show(List.of(), clips, "", List.of(new ClassCount("dog", 5, 0)), List.of("dog"));
-              Scene scene = new Scene(new StackPane(view), 450, 200);
-              scene.getRoot().applyCss();
-              scene.getRoot().layout();
-              return view.lookupAll(".clip").stream().filter(Node::isVisible).count();
-            });
+        WindowThread.get(() -> {
+          DatasetSamplesView view = new DatasetSamplesView(new Translations(Language.ENGLISH));
+          view.show(List.of(), clips, "", List.of(new ClassCount("dog", 5, 0)), List.of("dog"));
+          Scene scene = new Scene(new StackPane(view), 450, 200);
+          scene.getRoot().applyCss();
+          scene.getRoot().layout();
+          return view.lookupAll(".clip").stream().filter(Node::isVisible).count();
+        });
 
     assertThat(visible).isEqualTo(2);
   }

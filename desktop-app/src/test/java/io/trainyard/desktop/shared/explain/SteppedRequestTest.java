@@ -65,10 +65,9 @@ class SteppedRequestTest {
   @Test
   void keepsAFailure() {
     RuntimeException failure = new IllegalStateException("No master answers.");
-    request.ask(
-        step -> {
-          throw failure;
-        });
+    request.ask(step -> {
+      throw failure;
+    });
     held.doAll();
 
     assertThat(request.state().get()).isEqualTo(new State.Failed(failure));

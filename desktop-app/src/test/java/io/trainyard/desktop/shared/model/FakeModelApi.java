@@ -147,39 +147,35 @@ final class FakeModelApi extends ModelApi {
     requests.add("predict " + runId + " " + pictures.size() + " pictures");
     check();
     return pictures.stream()
-        .map(
-            file -> {
-              String name = String.valueOf(file.getFileName());
-              if (name.endsWith(".heic")) {
-                String error =
-                    "The picture " + ImportNote.FAULT_NO_CONVERTER.sentence("get it") + ".";
-                return ItemPrediction.ofClass(name, List.of(), null, error);
-              }
-              if (name.startsWith("untagged")) {
-                List<ClassProbability> all =
-                    List.of(
-                        new ClassProbability(1, "sun", 0.2), new ClassProbability(0, "sea", 0.1));
-                return new ItemPrediction(
-                    name,
-                    all,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    new PredictedTags(List.of(), 0.72),
-                    null);
-              }
-              double best = Double.parseDouble("0." + name.replaceAll("\\D", ""));
-              return ItemPrediction.ofClass(
-                  name,
-                  List.of(
-                      new ClassProbability(0, "cat", best),
-                      new ClassProbability(1, "dog", 1 - best)),
-                  null,
-                  null);
-            })
+        .map(file -> {
+          String name = String.valueOf(file.getFileName());
+          if (name.endsWith(".heic")) {
+            String error = "The picture " + ImportNote.FAULT_NO_CONVERTER.sentence("get it") + ".";
+            return ItemPrediction.ofClass(name, List.of(), null, error);
+          }
+          if (name.startsWith("untagged")) {
+            List<ClassProbability> all =
+                List.of(new ClassProbability(1, "sun", 0.2), new ClassProbability(0, "sea", 0.1));
+            return new ItemPrediction(
+                name,
+                all,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                new PredictedTags(List.of(), 0.72),
+                null);
+          }
+          double best = Double.parseDouble("0." + name.replaceAll("\\D", ""));
+          return ItemPrediction.ofClass(
+              name,
+              List.of(
+                  new ClassProbability(0, "cat", best), new ClassProbability(1, "dog", 1 - best)),
+              null,
+              null);
+        })
         .toList();
   }
 

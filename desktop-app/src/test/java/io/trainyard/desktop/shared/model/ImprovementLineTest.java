@@ -32,18 +32,17 @@ class ImprovementLineTest {
     WindowThread.start();
     try (TestMaster master = new TestMaster().on("/api/v1/models/a/improvement", answer)) {
       FakeWindow window = new FakeWindow();
-      return WindowThread.get(
-          () -> {
-            ImprovementLine line =
-                new ImprovementLine(
-                    window.context(Language.GERMAN, new FakeConnection(master.client()), folder));
-            line.show("a", Optional.empty());
-            window.tasks().doAll();
-            return line.getChildren().stream()
-                .flatMap(row -> ((HBox) row).getChildren().stream())
-                .map(part -> ((Labeled) part).getText())
-                .toList();
-          });
+      return WindowThread.get(() -> {
+        ImprovementLine line =
+            new ImprovementLine(
+                window.context(Language.GERMAN, new FakeConnection(master.client()), folder));
+        line.show("a", Optional.empty());
+        window.tasks().doAll();
+        return line.getChildren().stream()
+            .flatMap(row -> ((HBox) row).getChildren().stream())
+            .map(part -> ((Labeled) part).getText())
+            .toList();
+      });
     }
   }
 
@@ -87,18 +86,16 @@ class ImprovementLineTest {
         new TestMaster()
             .on("/api/v1/runs/a/changes", Golden.answer(Route.RUN_CHANGES).orElseThrow())) {
       List<String> shown =
-          WindowThread.get(
-              () -> {
-                ImprovementLine line =
-                    new ImprovementLine(
-                        window.context(new FakeConnection(master.client()), folder));
-                line.showBeside(SampleRuns.run("a", RunState.SUCCEEDED));
-                window.tasks().doAll();
-                ((Button) line.lookup(".button")).fire();
-                return line.lookupAll(".label").stream()
-                    .map(label -> ((Labeled) label).getText())
-                    .toList();
-              });
+          WindowThread.get(() -> {
+            ImprovementLine line =
+                new ImprovementLine(window.context(new FakeConnection(master.client()), folder));
+            line.showBeside(SampleRuns.run("a", RunState.SUCCEEDED));
+            window.tasks().doAll();
+            ((Button) line.lookup(".button")).fire();
+            return line.lookupAll(".label").stream()
+                .map(label -> ((Labeled) label).getText())
+                .toList();
+          });
 
       assertThat(shown)
           .contains("The change helped:")

@@ -36,24 +36,23 @@ class ModelUseViewTest {
           .on("/api/v1/models/a/labels", models.get(0));
 
       List<String> words =
-          WindowThread.get(
-              () -> {
-                ModelUseView view =
-                    new ModelUseView(
-                        window.context(new FakeConnection(master.client()), folder),
-                        chooser -> null,
-                        () -> {});
-                view.show(run);
-                window.tasks().doAll();
-                models.clear();
-                view.getContent().lookupAll(".button").stream()
-                    .filter(node -> "Remove label production".equals(node.getAccessibleText()))
-                    .forEach(node -> ((Button) node).fire());
-                window.tasks().doAll();
-                return view.getContent().lookupAll(".label").stream()
-                    .map(label -> ((Label) label).getText())
-                    .toList();
-              });
+          WindowThread.get(() -> {
+            ModelUseView view =
+                new ModelUseView(
+                    window.context(new FakeConnection(master.client()), folder),
+                    chooser -> null,
+                    () -> {});
+            view.show(run);
+            window.tasks().doAll();
+            models.clear();
+            view.getContent().lookupAll(".button").stream()
+                .filter(node -> "Remove label production".equals(node.getAccessibleText()))
+                .forEach(node -> ((Button) node).fire());
+            window.tasks().doAll();
+            return view.getContent().lookupAll(".label").stream()
+                .map(label -> ((Label) label).getText())
+                .toList();
+          });
 
       assertThat(master.requests()).contains("DELETE /api/v1/models/a/labels/production");
       assertThat(words).contains("The model was deleted.").doesNotContain("production");

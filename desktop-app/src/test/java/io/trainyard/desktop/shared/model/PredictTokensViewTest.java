@@ -69,16 +69,15 @@ class PredictTokensViewTest {
     try (TestMaster master = new TestMaster()) {
       PageContext context = window.context(new FakeConnection(master.client()), folder);
       view =
-          WindowThread.get(
-              () ->
-                  (PredictTokensView)
-                      new Scene(
-                              new PredictTokensView(
-                                  context,
-                                  new Tokens(),
-                                  List.of(model("production", null), model("sales", FORECAST)),
-                                  token -> agrees))
-                          .getRoot());
+          WindowThread.get(() ->
+              (PredictTokensView)
+                  new Scene(
+                          new PredictTokensView(
+                              context,
+                              new Tokens(),
+                              List.of(model("production", null), model("sales", FORECAST)),
+                              token -> agrees))
+                      .getRoot());
     }
   }
 
@@ -110,11 +109,11 @@ class PredictTokensViewTest {
             "shop",
             "secret-of-shop",
             """
-        curl 'http://master/production/predict' \\
-          -H 'Authorization: Bearer secret-of-shop' \\
-          -H 'Content-Type: image/jpeg' \\
-          --data-binary '@picture.jpg'\
-        """);
+            curl 'http://master/production/predict' \\
+              -H 'Authorization: Bearer secret-of-shop' \\
+              -H 'Content-Type: image/jpeg' \\
+              --data-binary '@picture.jpg'\
+            """);
     assertThat(tokens).extracting(TokenView::label).containsExactly("production");
 
     assertThat(after(this::revoke)).contains("shop", "secret-of-shop");
@@ -169,17 +168,15 @@ class PredictTokensViewTest {
   }
 
   private List<String> after(Runnable action) throws Exception {
-    return WindowThread.get(
-        () -> {
-          action.run();
-          window.tasks().doAll();
-          view.applyCss();
-          return Stream.concat(
-                  view.lookupAll(".label").stream().map(label -> ((Label) label).getText()),
-                  view.lookupAll(".mono").stream()
-                      .map(field -> ((TextInputControl) field).getText()))
-              .toList();
-        });
+    return WindowThread.get(() -> {
+      action.run();
+      window.tasks().doAll();
+      view.applyCss();
+      return Stream.concat(
+              view.lookupAll(".label").stream().map(label -> ((Label) label).getText()),
+              view.lookupAll(".mono").stream().map(field -> ((TextInputControl) field).getText()))
+          .toList();
+    });
   }
 
   private final class Tokens extends PredictTokenApi {

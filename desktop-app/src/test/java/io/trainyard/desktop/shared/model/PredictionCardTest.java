@@ -59,12 +59,11 @@ class PredictionCardTest {
 
     api.detailsProblem = null;
     boolean visible =
-        onWindow(
-            () -> {
-              retry(card).fire();
-              held.doAll();
-              return retry(card).isVisible();
-            });
+        onWindow(() -> {
+          retry(card).fire();
+          held.doAll();
+          return retry(card).isVisible();
+        });
 
     assertThat(visible).isFalse();
     assertThat(words(card)).doesNotContain("No master answers.");
@@ -73,11 +72,10 @@ class PredictionCardTest {
   @Test
   void narrowCardsShowTheEndsOfLongNames() throws Exception {
     List<String> names =
-        onWindow(
-            () ->
-                Stream.of("small-batch-low-rate-1", "small-batch-low-rate-2")
-                    .map(run -> shownName(run, NARROWEST))
-                    .toList());
+        onWindow(() ->
+            Stream.of("small-batch-low-rate-1", "small-batch-low-rate-2")
+                .map(run -> shownName(run, NARROWEST))
+                .toList());
 
     assertThat(names.get(0)).startsWith("mnist-small").endsWith("1");
     assertThat(names.get(1)).startsWith("mnist-small").endsWith("2");
@@ -87,21 +85,20 @@ class PredictionCardTest {
   void theAnswerIsTheGivenTagsAndNotTheLikeliest() throws Exception {
     ModelRow row = ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97));
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
-    onWindow(
-        () -> {
-          PredictionCard card =
-              new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
-          new Scene(card).getRoot().applyCss();
-          prediction.ask(new ModelQuestion.Item(ItemRequest.ofRow(Map.of("tags", "1 2"))));
-          held.doAll();
-          assertThat(words(card)).contains("1, 2");
-          assertThat(card.lookupAll(".class-share.best")).hasSize(2);
+    onWindow(() -> {
+      PredictionCard card =
+          new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
+      new Scene(card).getRoot().applyCss();
+      prediction.ask(new ModelQuestion.Item(ItemRequest.ofRow(Map.of("tags", "1 2"))));
+      held.doAll();
+      assertThat(words(card)).contains("1, 2");
+      assertThat(card.lookupAll(".class-share.best")).hasSize(2);
 
-          prediction.ask(new ModelQuestion.Item(ItemRequest.ofRow(Map.of("tags", ""))));
-          held.doAll();
-          assertThat(words(card)).contains("no tags");
-          return card;
-        });
+      prediction.ask(new ModelQuestion.Item(ItemRequest.ofRow(Map.of("tags", ""))));
+      held.doAll();
+      assertThat(words(card)).contains("no tags");
+      return card;
+    });
   }
 
   @Test
@@ -110,19 +107,18 @@ class PredictionCardTest {
     ModelRow row = ModelRow.finished(FakeModelApi.model("a", ModelType.MLP, 0.97));
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     List<String> shown =
-        onWindow(
-            () -> {
-              PredictionCard card =
-                  new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
-              StackPane root = new StackPane(card);
-              root.getStylesheets().add(StyleSheets.sheet("shared/model/model.css"));
-              StyleSheets.apply(new Scene(root, NARROWEST, 356), Theme.LIGHT);
-              prediction.ask(new ModelQuestion.FileItem(() -> new byte[1], false, null));
-              held.doAll();
-              root.applyCss();
-              root.layout();
-              return words(card);
-            });
+        onWindow(() -> {
+          PredictionCard card =
+              new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
+          StackPane root = new StackPane(card);
+          root.getStylesheets().add(StyleSheets.sheet("shared/model/model.css"));
+          StyleSheets.apply(new Scene(root, NARROWEST, 356), Theme.LIGHT);
+          prediction.ask(new ModelQuestion.FileItem(() -> new byte[1], false, null));
+          held.doAll();
+          root.applyCss();
+          root.layout();
+          return words(card);
+        });
 
     assertThat(shown).contains("Picture: inverted; cleaned; cut out; lines thickened.");
   }
@@ -177,14 +173,13 @@ class PredictionCardTest {
 
   private static <T> T onWindow(Supplier<T> work) throws Exception {
     CompletableFuture<T> done = new CompletableFuture<>();
-    Platform.runLater(
-        () -> {
-          try {
-            done.complete(work.get());
-          } catch (RuntimeException | AssertionError e) {
-            done.completeExceptionally(e);
-          }
-        });
+    Platform.runLater(() -> {
+      try {
+        done.complete(work.get());
+      } catch (RuntimeException | AssertionError e) {
+        done.completeExceptionally(e);
+      }
+    });
     return done.get(60, TimeUnit.SECONDS);
   }
 
@@ -226,20 +221,19 @@ class PredictionCardTest {
             List.of());
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     ModelQuestion question = new ModelQuestion.Item(ItemRequest.ofRow(Map.of("review", "Dull.")));
-    onWindow(
-        () -> {
-          PredictionCard card =
-              new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
-          new Scene(card).getRoot().applyCss();
-          prediction.ask(question);
-          assertThat(words(card)).anyMatch(text -> text.contains("the encoder is being loaded"));
+    onWindow(() -> {
+      PredictionCard card =
+          new PredictionCard(prediction, 0, new Translations(Language.ENGLISH), () -> {});
+      new Scene(card).getRoot().applyCss();
+      prediction.ask(question);
+      assertThat(words(card)).anyMatch(text -> text.contains("the encoder is being loaded"));
 
-          held.doAll();
-          assertThat(words(card)).doesNotContain("Predicting…");
+      held.doAll();
+      assertThat(words(card)).doesNotContain("Predicting…");
 
-          prediction.ask(question);
-          assertThat(words(card)).contains("Predicting…");
-          return card;
-        });
+      prediction.ask(question);
+      assertThat(words(card)).contains("Predicting…");
+      return card;
+    });
   }
 }

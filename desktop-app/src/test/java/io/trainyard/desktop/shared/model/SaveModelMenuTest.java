@@ -68,18 +68,17 @@ class SaveModelMenuTest {
   private void saveAll(RunView run) throws Exception {
     WindowThread.start();
     try (TestMaster master = new TestMaster()) {
-      WindowThread.get(
-          () -> {
-            SaveModelMenu menu =
-                new SaveModelMenu(
-                    window.context(new FakeConnection(master.client()), folder),
-                    api,
-                    chooser -> folder.resolve(chooser.getInitialFileName()).toFile());
-            menu.show(run);
-            menu.getItems().filtered(item -> item.isVisible()).forEach(item -> item.fire());
-            window.tasks().doAll();
-            return menu;
-          });
+      WindowThread.get(() -> {
+        SaveModelMenu menu =
+            new SaveModelMenu(
+                window.context(new FakeConnection(master.client()), folder),
+                api,
+                chooser -> folder.resolve(chooser.getInitialFileName()).toFile());
+        menu.show(run);
+        menu.getItems().filtered(item -> item.isVisible()).forEach(item -> item.fire());
+        window.tasks().doAll();
+        return menu;
+      });
     }
   }
 

@@ -35,23 +35,20 @@ class SideBySideTest {
             json -> json.withObject("/hyperparameters").put("encoder", "dinov2-small"));
 
     List<String> words =
-        WindowThread.get(
-            () -> {
-              TryPane pane = new TryPane(window.withoutDataset(folder), api);
-              StyleSheets.apply(new Scene(pane, 1072, 600), Theme.LIGHT);
-              pane.show(List.of(encoded, FakeModelApi.learning("live", ModelType.CNN, 1, 400L)));
-              window.tasks().doAll();
-              ((DrawingPad) pane.lookup(".drawing-pad"))
-                  .setDrawing(
-                      HandDrawing.EMPTY
-                          .withNewStroke(new Point(0.3, 0.3))
-                          .withLineTo(new Point(0.5, 0.8)));
-              window.tasks().doAll();
-              pane.applyCss();
-              return pane.lookupAll(".label").stream()
-                  .map(label -> ((Label) label).getText())
-                  .toList();
-            });
+        WindowThread.get(() -> {
+          TryPane pane = new TryPane(window.withoutDataset(folder), api);
+          StyleSheets.apply(new Scene(pane, 1072, 600), Theme.LIGHT);
+          pane.show(List.of(encoded, FakeModelApi.learning("live", ModelType.CNN, 1, 400L)));
+          window.tasks().doAll();
+          ((DrawingPad) pane.lookup(".drawing-pad"))
+              .setDrawing(
+                  HandDrawing.EMPTY
+                      .withNewStroke(new Point(0.3, 0.3))
+                      .withLineTo(new Point(0.5, 0.8)));
+          window.tasks().doAll();
+          pane.applyCss();
+          return pane.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
+        });
 
     assertThat(words)
         .containsOnlyOnce("Similar training pictures", "rose", "tulip", "daisy")

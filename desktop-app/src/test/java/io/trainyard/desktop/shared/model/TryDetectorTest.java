@@ -109,21 +109,20 @@ class TryDetectorTest {
     List<ItemPrediction> predictAll(String runId, List<Path> pictures) {
       return pictures.stream()
           .map(Path::toString)
-          .map(
-              name ->
-                  name.startsWith("broken")
-                      ? ItemPrediction.ofClass(name, List.of(), null, "Damaged.")
-                      : new ItemPrediction(
-                          name,
-                          List.of(),
-                          SIZE,
-                          null,
-                          null,
-                          null,
-                          null,
-                          null,
-                          null,
-                          OBJECTS.atThreshold(name.startsWith("empty") ? 1 : 0.1)))
+          .map(name ->
+              name.startsWith("broken")
+                  ? ItemPrediction.ofClass(name, List.of(), null, "Damaged.")
+                  : new ItemPrediction(
+                      name,
+                      List.of(),
+                      SIZE,
+                      null,
+                      null,
+                      null,
+                      null,
+                      null,
+                      null,
+                      OBJECTS.atThreshold(name.startsWith("empty") ? 1 : 0.1)))
           .toList();
     }
   }
@@ -133,16 +132,14 @@ class TryDetectorTest {
     WindowThread.start();
     model = new PredictionViewModel(DETECTOR, api, tasks.tasks());
     pane =
-        WindowThread.get(
-            () ->
-                new DetectionPane(
-                    model, new PredictionCard(model, 0, ENGLISH, null), ENGLISH, true, () -> {}));
-    boxesAfter(
-        () -> {
-          StyleSheets.apply(new Scene(pane, 900, 500), Theme.DARK);
-          model.loadDetails(this::ask);
-          tasks.doAll();
-        });
+        WindowThread.get(() ->
+            new DetectionPane(
+                model, new PredictionCard(model, 0, ENGLISH, null), ENGLISH, true, () -> {}));
+    boxesAfter(() -> {
+      StyleSheets.apply(new Scene(pane, 900, 500), Theme.DARK);
+      model.loadDetails(this::ask);
+      tasks.doAll();
+    });
   }
 
   @Test
@@ -196,12 +193,11 @@ class TryDetectorTest {
   }
 
   private List<Rectangle> boxesAfter(Runnable action) throws Exception {
-    return WindowThread.get(
-        () -> {
-          action.run();
-          pane.applyCss();
-          pane.layout();
-          return pane.lookupAll(".box-frame").stream().map(Rectangle.class::cast).toList();
-        });
+    return WindowThread.get(() -> {
+      action.run();
+      pane.applyCss();
+      pane.layout();
+      return pane.lookupAll(".box-frame").stream().map(Rectangle.class::cast).toList();
+    });
   }
 }

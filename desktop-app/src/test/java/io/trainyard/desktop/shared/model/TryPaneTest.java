@@ -66,11 +66,10 @@ class TryPaneTest {
   @BeforeAll
   static void toolkit() throws Exception {
     WindowThread.start();
-    WindowThread.get(
-        () -> {
-          StyleSheets.loadFonts();
-          return true;
-        });
+    WindowThread.get(() -> {
+      StyleSheets.loadFonts();
+      return true;
+    });
   }
 
   @Test
@@ -166,11 +165,10 @@ class TryPaneTest {
     Path picture = picture("cat-9.png");
     TryPane pane = ready(FakeModelApi.tableDetails("run"), Language.ENGLISH);
     api.details.put("next", photos());
-    WindowThread.get(
-        () -> {
-          pane.show(List.of(FakeModelApi.learning("next", ModelType.CNN, 1, 10L)));
-          return pane;
-        });
+    WindowThread.get(() -> {
+      pane.show(List.of(FakeModelApi.learning("next", ModelType.CNN, 1, 10L)));
+      return pane;
+    });
 
     assertThat(after(pane, () -> pane.open(List.of(picture)))).contains("cat-9.png");
     assertThat(((Label) pane.lookup(".answer")).getText()).isEqualTo("7");
@@ -357,16 +355,15 @@ class TryPaneTest {
 
   /** The texts of the pane when the action and its tasks are done. */
   private List<String> after(TryPane pane, Runnable action) throws Exception {
-    return WindowThread.get(
-        () -> {
-          action.run();
-          window.tasks().doAll();
-          // The first layout tells the grid its width.
-          for (int i = 0; i < 3; i++) {
-            pane.getParent().applyCss();
-            pane.getParent().layout();
-          }
-          return pane.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
-        });
+    return WindowThread.get(() -> {
+      action.run();
+      window.tasks().doAll();
+      // The first layout tells the grid its width.
+      for (int i = 0; i < 3; i++) {
+        pane.getParent().applyCss();
+        pane.getParent().layout();
+      }
+      return pane.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
+    });
   }
 }

@@ -32,7 +32,7 @@ public final class Poller implements AutoCloseable {
     ScheduledFuture<?> looking =
         executor.scheduleWithFixedDelay(
             () -> poll(supplier, found), 0, pause.toNanos(), TimeUnit.NANOSECONDS);
-    var unused = found.whenComplete((thing, failure) -> looking.cancel(false));
+    var _ = found.whenComplete((thing, failure) -> looking.cancel(false));
     return found;
   }
 

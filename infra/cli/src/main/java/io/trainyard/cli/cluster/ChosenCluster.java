@@ -75,10 +75,9 @@ public final class ChosenCluster implements ClusterAccess {
       return selected;
     }
     return ClusterKind.chosenIn(console.environment())
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    ClusterKind.VARIABLE + " must be embedded, box or compose, not " + name + "."));
+        .orElseThrow(() ->
+            new UsageException(
+                ClusterKind.VARIABLE + " must be embedded, box or compose, not " + name + "."));
   }
 
   @Override

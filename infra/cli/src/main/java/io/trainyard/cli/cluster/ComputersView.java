@@ -75,12 +75,11 @@ record ComputersView(List<Entry> computers) {
 
   private static Stream<String> sentence(Entry computer) {
     return Stream.ofNullable(computer.threads())
-        .map(
-            threads ->
-                "The workers share %s on %s."
-                    .formatted(
-                        QuantityFormat.count(threads, "thread"),
-                        QuantityFormat.count(computer.cores(), "core")));
+        .map(threads ->
+            "The workers share %s on %s."
+                .formatted(
+                    QuantityFormat.count(threads, "thread"),
+                    QuantityFormat.count(computer.cores(), "core")));
   }
 
   private Table table() {

@@ -117,7 +117,7 @@ public final class DownCommand extends ProcessCommand {
 
   /** Also drops the restart that interrupted work has left pending. */
   private int cleanUp(TrainyardHome home) throws IOException, InterruptedException {
-    var unused = new InterruptedWork(home, console::print).settle();
+    var _ = new InterruptedWork(home, console::print).settle();
     DowntimeFile.forget(home);
     return LocalCluster.cleanUp(home);
   }

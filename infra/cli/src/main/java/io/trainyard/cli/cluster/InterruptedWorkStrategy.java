@@ -53,7 +53,7 @@ public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
 
   private void refuseIfRemote(ParseResult parsed) {
     List<CommandLine> levels = parsed.asCommandLineList();
-    String command = levels.get(levels.size() - 1).getCommandSpec().qualifiedName();
+    String command = levels.getLast().getCommandSpec().qualifiedName();
     boolean compose = parsed.subcommand().hasMatchedOption("--compose");
     if (command.matches(LOCAL) && !compose && cluster.remote().isPresent()) {
       throw new LocalClusterException(
@@ -90,8 +90,7 @@ public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
   private void restart(SupervisorOptions before) throws IOException, InterruptedException {
     say("An earlier command has stopped Trainyard, and has not started it again.");
     try {
-      var unused =
-          new LocalClusterStartup(TerminalOutput.of(console).errorConsole()).awaitReady(before);
+      var _ = new LocalClusterStartup(TerminalOutput.of(console).errorConsole()).awaitReady(before);
     } catch (LocalClusterException e) {
       say(String.valueOf(e.getMessage()));
     }

@@ -123,7 +123,7 @@ final class JobRunner {
   private synchronized boolean endWork() {
     working = false;
     if (cancelled) {
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
     return cancelled;
   }

@@ -109,7 +109,7 @@ public final class JoinCommand implements Callable<Integer> {
       throw new UsageException(
           "--workers, --threads and --name need an invitation that was made with --lend.");
     }
-    var unused = new Guest(own).join(invitation, name());
+    var _ = new Guest(own).join(invitation, name());
     TrainyardClient client = new RemoteClusterAccess(RemoteCluster.of(own).orElseThrow()).client();
     console.print("You have joined the cluster at " + client.master().getAuthority() + ".");
     console.print(PersonText.you(client.people().me()));

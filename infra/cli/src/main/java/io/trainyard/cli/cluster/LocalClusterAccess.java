@@ -118,7 +118,7 @@ public final class LocalClusterAccess implements ClusterAccess {
 
   private static void start(SupervisorOptions wanted, Console progress) {
     try {
-      var unused = new LocalClusterStartup(progress).awaitReady(wanted);
+      var _ = new LocalClusterStartup(progress).awaitReady(wanted);
     } catch (IOException e) {
       throw new LocalClusterException(
           "The local cluster could not be started: " + e.getMessage() + ".", e);
@@ -168,7 +168,7 @@ public final class LocalClusterAccess implements ClusterAccess {
     try {
       if (Files.exists(file)) {
         JoinedCluster joined = JoinedCluster.read(file);
-        var unused = joined.gateway().ping(joined.membership().secret());
+        var _ = joined.gateway().ping(joined.membership().secret());
       }
       return Optional.empty();
     } catch (GatewayRefusal e) {
@@ -186,16 +186,14 @@ public final class LocalClusterAccess implements ClusterAccess {
       return new SupervisorClient(console.home())
           .status().filter(LocalClusterStatus::isEmbedded).stream()
               .flatMap(status -> status.services().stream())
-              .filter(
-                  service ->
-                      service.kind() == ServiceKind.WORKER
-                          && service.restarts() > 1
-                          && service.state() == ServiceStatus.State.RESTARTING)
+              .filter(service ->
+                  service.kind() == ServiceKind.WORKER
+                      && service.restarts() > 1
+                      && service.state() == ServiceStatus.State.RESTARTING)
               .findFirst()
-              .map(
-                  service ->
-                      "The worker does not start: it %s. See %s, and `trainyard doctor`."
-                          .formatted(service.why(), folder.log(Service.named(service.name()))));
+              .map(service ->
+                  "The worker does not start: it %s. See %s, and `trainyard doctor`."
+                      .formatted(service.why(), folder.log(Service.named(service.name()))));
     } catch (IOException | LocalClusterException e) {
       // The follower of the run reports a cluster that does not answer.
       return Optional.empty();

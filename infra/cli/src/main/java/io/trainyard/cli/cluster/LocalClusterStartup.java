@@ -45,7 +45,7 @@ public record LocalClusterStartup(Console console) {
   /** Does nothing if nothing ran before. */
   void restart(Optional<SupervisorOptions> before) throws IOException, InterruptedException {
     if (before.isPresent()) {
-      var unused = awaitReady(before.get());
+      var _ = awaitReady(before.get());
     }
   }
 }

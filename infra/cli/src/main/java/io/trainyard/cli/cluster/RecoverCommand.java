@@ -36,7 +36,7 @@ public final class RecoverCommand extends ClusterCommand {
             .restoreIfNeeded()
             .ifPresent(progress::print);
       }
-      var unused = new LocalClusterStartup(progress).awaitReady(wanted);
+      var _ = new LocalClusterStartup(progress).awaitReady(wanted);
     }
     RecoveryReport report = context.client().cluster().recover();
     answer(report, sentences(report));

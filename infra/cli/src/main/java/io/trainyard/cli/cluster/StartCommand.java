@@ -19,7 +19,7 @@ public final class StartCommand extends ProcessCommand {
       return new StatusCommand(console, cluster).remote();
     }
     if (cluster.isCompose()) {
-      var unused = cluster.ensureUp(console);
+      var _ = cluster.ensureUp(console);
     } else {
       LocalClusterStatus ready =
           new LocalClusterStartup(console).awaitReady(cluster.local().options());

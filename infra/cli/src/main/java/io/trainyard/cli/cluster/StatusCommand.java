@@ -98,11 +98,10 @@ public final class StatusCommand extends ProcessCommand {
     Map<String, String> runs = new ConcurrentSkipListMap<>();
     services.parallelStream()
         .filter(service -> service.isUp() && service.kind() == ServiceKind.WORKER)
-        .forEach(
-            worker ->
-                ifAnswered(node(URI.create(worker.address()), WORKER_LIMIT).cluster()::status)
-                    .map(WorkerView::run)
-                    .ifPresent(run -> runs.put(worker.name(), run.runId())));
+        .forEach(worker ->
+            ifAnswered(node(URI.create(worker.address()), WORKER_LIMIT).cluster()::status)
+                .map(WorkerView::run)
+                .ifPresent(run -> runs.put(worker.name(), run.runId())));
     return runs;
   }
 

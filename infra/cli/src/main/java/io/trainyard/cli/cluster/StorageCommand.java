@@ -103,15 +103,12 @@ public final class StorageCommand extends ClusterCommand {
     Table table = new Table(">SIZE", "WHAT");
     sizes
         .parts()
-        .forEach(
-            (part, bytes) ->
-                table.row(
-                    QuantityFormat.bytes(bytes),
-                    Sentences.PLAIN.get(
-                        "space."
-                            + (part == HomeStorage.Part.DATABASES && !detailed
-                                ? "ALL_DATA"
-                                : part))));
+        .forEach((part, bytes) ->
+            table.row(
+                QuantityFormat.bytes(bytes),
+                Sentences.PLAIN.get(
+                    "space."
+                        + (part == HomeStorage.Part.DATABASES && !detailed ? "ALL_DATA" : part))));
     List<String> lines = new ArrayList<>(table.lines(Style.PLAIN));
     lines.add(console.ownHome().folder() + " takes " + QuantityFormat.bytes(sizes.total()) + ".");
     if (free || deleteFormer) {

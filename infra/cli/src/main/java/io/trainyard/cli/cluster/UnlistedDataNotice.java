@@ -22,12 +22,11 @@ public record UnlistedDataNotice(Console console) {
   private static Optional<String> find(TrainyardClient master) {
     return Optional.of(master.cluster().unlisted())
         .filter(Leftovers::exist)
-        .map(
-            found ->
-                "%s and %s are stored, but not listed"
-                    .formatted(
-                        QuantityFormat.count(found.models(), "model"),
-                        QuantityFormat.count(found.datasets(), "dataset")));
+        .map(found ->
+            "%s and %s are stored, but not listed"
+                .formatted(
+                    QuantityFormat.count(found.models(), "model"),
+                    QuantityFormat.count(found.datasets(), "dataset")));
   }
 
   void print(LocalClusterStatus status) throws IOException {

@@ -28,7 +28,7 @@ public record FilePatterns(Supplier<CommandLine> commands, Predicate<String> isN
 
   public static boolean isInvalidPath(String word) {
     try {
-      var unused = Path.of(word);
+      var _ = Path.of(word);
       return false;
     } catch (InvalidPathException e) {
       return true;
@@ -50,9 +50,8 @@ public record FilePatterns(Supplier<CommandLine> commands, Predicate<String> isN
     try {
       for (ParseResult one = trial.parseArgs(words); one != null; one = one.subcommand()) {
         one.matchedArgs().stream()
-            .filter(
-                arg ->
-                    arg.auxiliaryTypes()[0] == Path.class || arg.paramLabel().matches(FILE_LABELS))
+            .filter(arg ->
+                arg.auxiliaryTypes()[0] == Path.class || arg.paramLabel().matches(FILE_LABELS))
             .forEach(arg -> files.addAll(arg.originalStringValues()));
       }
       return files;

@@ -85,12 +85,9 @@ public final class CompareCommand extends ClusterCommand {
     return comparison.outcomes().stream()
         .filter(outcome -> outcome.runId().equals(run.runId()))
         .flatMap(outcome -> Stream.ofNullable(outcome.name()))
-        .filter(
-            name ->
-                comparison.outcomes().stream()
-                        .filter(outcome -> name.equals(outcome.name()))
-                        .count()
-                    == 1)
+        .filter(name ->
+            comparison.outcomes().stream().filter(outcome -> name.equals(outcome.name())).count()
+                == 1)
         .map(Words::printable)
         .findFirst()
         .orElse(run.runId());

@@ -71,15 +71,14 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
         .forEach(metric -> scores(table, metric));
     comparison
         .latest()
-        .forEach(
-            (name, values) ->
-                row(
-                    table,
-                    "last " + name,
-                    o ->
-                        text(
-                            values.get(o.runId()),
-                            value -> ScriptFacts.value(value, Sentences.PLAIN))));
+        .forEach((name, values) ->
+            row(
+                table,
+                "last " + name,
+                o ->
+                    text(
+                        values.get(o.runId()),
+                        value -> ScriptFacts.value(value, Sentences.PLAIN))));
     row(table, "test loss", outcome -> text(outcome.testLoss(), QuantityFormat::loss));
     row(
         table,

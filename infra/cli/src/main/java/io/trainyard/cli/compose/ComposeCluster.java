@@ -175,7 +175,7 @@ public record ComposeCluster(Console console) implements ClusterAccess {
   /** Sends the token, because the master of a local cluster may listen at the same address. */
   private boolean answers(URI master) {
     try {
-      var unused = client(List.of(master)).cluster().workers();
+      var _ = client(List.of(master)).cluster().workers();
       return true;
     } catch (TrainyardException e) {
       return false;

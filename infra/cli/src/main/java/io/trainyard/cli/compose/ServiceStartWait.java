@@ -34,11 +34,9 @@ final class ServiceStartWait {
   private static Optional<List<ComposeContainer>> ifSettled(Containers docker) {
     try {
       return Optional.of(docker.list())
-          .filter(
-              all ->
-                  all.stream()
-                      .noneMatch(
-                          container -> container.state() == ComposeContainer.State.STARTING));
+          .filter(all ->
+              all.stream()
+                  .noneMatch(container -> container.state() == ComposeContainer.State.STARTING));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

@@ -30,15 +30,14 @@ final class ColumnUseText {
     return Arrays.stream(ColumnUse.values())
         .filter(use -> of(use).equals(word.toLowerCase(Locale.ROOT)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "\"%s\" is no use of a column; there are %s, %s."
-                        .formatted(
-                            word,
-                            Arrays.stream(ColumnUse.values())
-                                .map(ColumnUseText::of)
-                                .collect(Collectors.joining(", ")),
-                            TEXT)));
+        .orElseThrow(() ->
+            new UsageException(
+                "\"%s\" is no use of a column; there are %s, %s."
+                    .formatted(
+                        word,
+                        Arrays.stream(ColumnUse.values())
+                            .map(ColumnUseText::of)
+                            .collect(Collectors.joining(", ")),
+                        TEXT)));
   }
 }

@@ -63,15 +63,13 @@ public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults
 
   private StagedUpload asTable(StagedUpload staged, DatasetsClient datasets) {
     return staged.preview().dataWarnings().stream()
-        .filter(
-            guess ->
-                guess.code().equals(ImportNote.READ_AS_PICTURES.name())
-                    && dataset.options().series().as() == null)
+        .filter(guess ->
+            guess.code().equals(ImportNote.READ_AS_PICTURES.name())
+                && dataset.options().series().as() == null)
         .findFirst()
-        .map(
-            guess ->
-                datasets.change(
-                    staged.id(), new UploadChange(null, guess.applyTo(dataset.options()).fields())))
+        .map(guess ->
+            datasets.change(
+                staged.id(), new UploadChange(null, guess.applyTo(dataset.options()).fields())))
         .orElse(staged);
   }
 

@@ -69,19 +69,17 @@ final class UploadSummaryText {
   private void items() {
     String count = QuantityFormat.count(preview.items());
     String items =
-        axes.map(
-                named ->
-                    "%s %s of %s"
-                        .formatted(
-                            count,
-                            named.items(),
-                            QuantityFormat.count(preview.itemShape().get(1), named.position())))
-            .orElseGet(
-                () ->
-                    count
-                        + ", each with "
-                        + DatasetText.item(
-                            preview.kind(), preview.itemShape(), preview.learnedColumns()));
+        axes.map(named ->
+                "%s %s of %s"
+                    .formatted(
+                        count,
+                        named.items(),
+                        QuantityFormat.count(preview.itemShape().get(1), named.position())))
+            .orElseGet(() ->
+                count
+                    + ", each with "
+                    + DatasetText.item(
+                        preview.kind(), preview.itemShape(), preview.learnedColumns()));
     add("items", items);
     add("test", test());
   }

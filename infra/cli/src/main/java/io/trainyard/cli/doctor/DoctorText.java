@@ -41,10 +41,9 @@ record DoctorText(Style style, boolean unicode, int width) {
           + " Follow the suggestions and run `trainyard doctor` again.";
     }
     if (report.checks().stream()
-        .anyMatch(
-            found ->
-                found.check().equals(DoctorFinding.NATIVE_LIBRARIES)
-                    && found.status() != CheckStatus.OK)) {
+        .anyMatch(found ->
+            found.check().equals(DoctorFinding.NATIVE_LIBRARIES)
+                && found.status() != CheckStatus.OK)) {
       return "It is not known whether this computer can train. Run `trainyard doctor` again.";
     }
     String rest =

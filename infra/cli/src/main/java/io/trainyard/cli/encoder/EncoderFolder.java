@@ -48,15 +48,11 @@ record EncoderFolder(Path path) {
 
   Path require(WeightsFile file) {
     return find(file)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "\"%s\" has no complete %s/%s (%s)."
-                        .formatted(
-                            path,
-                            file.repository(),
-                            file.name(),
-                            QuantityFormat.bytes(file.bytes()))));
+        .orElseThrow(() ->
+            new UsageException(
+                "\"%s\" has no complete %s/%s (%s)."
+                    .formatted(
+                        path, file.repository(), file.name(), QuantityFormat.bytes(file.bytes()))));
   }
 
   private boolean hasPartOf(Encoder encoder) {

@@ -38,11 +38,10 @@ public final class ModelLookup {
   /** The model that has this label. */
   static ModelView labelled(TrainyardClient client, String label) {
     return withLabel(client.models().list().models(), label)
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.MODEL_NOT_FOUND,
-                    "No model has the label \"" + Words.printable(label) + "\"."));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.MODEL_NOT_FOUND,
+                "No model has the label \"" + Words.printable(label) + "\"."));
   }
 
   private static Optional<ModelView> findAmong(
@@ -104,14 +103,13 @@ public final class ModelLookup {
     return models.stream()
         .filter(model -> model.runId().equals(run.runId()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.MODEL_NOT_FOUND,
-                    "Run "
-                        + run.runId()
-                        + (run.script() == null
-                            ? " is " + run.state().name() + " and has no model."
-                            : " is that of a script; `trainyard files` downloads what it has saved.")));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.MODEL_NOT_FOUND,
+                "Run "
+                    + run.runId()
+                    + (run.script() == null
+                        ? " is " + run.state().name() + " and has no model."
+                        : " is that of a script; `trainyard files` downloads what it has saved.")));
   }
 }

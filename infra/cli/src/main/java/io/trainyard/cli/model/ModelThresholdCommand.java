@@ -108,16 +108,15 @@ public final class ModelThresholdCommand extends ClusterCommand {
         .sorted()
         .mapToObj(curve::nearest)
         .distinct()
-        .forEach(
-            point ->
-                table.row(
-                    new DecimalFormat("0.00####", DecimalFormatSymbols.getInstance(Locale.ROOT))
-                        .format(point.threshold()),
-                    point.givesPositive() ? Words.percent(point.precision(), 1) : "-",
-                    Words.percent(point.recall(), 1),
-                    Words.percent(point.accuracy(), 1),
-                    QuantityFormat.count(point.found(assessment.classes())),
-                    QuantityFormat.count(point.falseAlarms(assessment.classes()))));
+        .forEach(point ->
+            table.row(
+                new DecimalFormat("0.00####", DecimalFormatSymbols.getInstance(Locale.ROOT))
+                    .format(point.threshold()),
+                point.givesPositive() ? Words.percent(point.precision(), 1) : "-",
+                Words.percent(point.recall(), 1),
+                Words.percent(point.accuracy(), 1),
+                QuantityFormat.count(point.found(assessment.classes())),
+                QuantityFormat.count(point.falseAlarms(assessment.classes()))));
     return table;
   }
 }

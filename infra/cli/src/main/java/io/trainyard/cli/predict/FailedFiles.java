@@ -27,14 +27,13 @@ final class FailedFiles {
 
   /** Prints the reasons to the error stream. */
   void print(TerminalOutput terminal) {
-    bySentence.forEach(
-        (sentence, files) -> {
-          String first = Words.safe(files.first().toString());
-          String which =
-              files.count() == 1
-                  ? first
-                  : QuantityFormat.count(files.count()) + " files, such as " + first;
-          terminal.notice(which + ": " + Words.safe(sentence));
-        });
+    bySentence.forEach((sentence, files) -> {
+      String first = Words.safe(files.first().toString());
+      String which =
+          files.count() == 1
+              ? first
+              : QuantityFormat.count(files.count()) + " files, such as " + first;
+      terminal.notice(which + ": " + Words.safe(sentence));
+    });
   }
 }

@@ -71,20 +71,19 @@ final class ProposalTable {
   /** Asks twice: only the answer in JSON names the items, and only that in CSV has their cells. */
   void addTable(Path table, LabelType label) {
     PredictionList answers = models.predictTable(run, table, Proposals.TOP, TransferProgress.NONE);
-    TableClassifier.withTemporaryFile(
-        csv -> {
-          models.predictTable(run, table, csv, TransferProgress.NONE);
-          try (BufferedReader reader = Files.newBufferedReader(csv)) {
-            Iterator<List<String>> rows = Csv.rows(reader, ',');
-            List<String> names = rows.next();
-            for (ItemPrediction answer : answers.predictions()) {
-              add(new Line(table, answer.item(), answer, cells(names, rows.next(), label)));
-            }
-            return 0;
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    TableClassifier.withTemporaryFile(csv -> {
+      models.predictTable(run, table, csv, TransferProgress.NONE);
+      try (BufferedReader reader = Files.newBufferedReader(csv)) {
+        Iterator<List<String>> rows = Csv.rows(reader, ',');
+        List<String> names = rows.next();
+        for (ItemPrediction answer : answers.predictions()) {
+          add(new Line(table, answer.item(), answer, cells(names, rows.next(), label)));
+        }
+        return 0;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   private static Map<String, String> cells(List<String> names, List<String> row, LabelType label) {

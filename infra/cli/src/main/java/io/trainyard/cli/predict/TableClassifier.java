@@ -51,10 +51,8 @@ record TableClassifier(
   OptionalInt listed(List<Path> given, int top, @Nullable Path output) {
     try {
       return FileToClassify.folderWithTable(given).stream()
-          .mapToInt(
-              folder ->
-                  new TableClassifier(models, run, terminal, json, true)
-                      .classify(folder, top, output))
+          .mapToInt(folder ->
+              new TableClassifier(models, run, terminal, json, true).classify(folder, top, output))
           .findFirst();
     } catch (TrainyardException e) {
       if (!FileToClassify.listsNone(e)) {

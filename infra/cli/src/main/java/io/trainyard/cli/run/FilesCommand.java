@@ -82,9 +82,8 @@ public final class FilesCommand extends ClusterCommand {
       return answer(new RunFiles(id, files, null), table, "The run has no files.");
     }
     Path folder = Objects.requireNonNullElse(output, Path.of("."));
-    files.forEach(
-        file ->
-            target(folder, file.name(), List.of()).ifPresent(it -> OutputFile.check(it, force)));
+    files.forEach(file ->
+        target(folder, file.name(), List.of()).ifPresent(it -> OutputFile.check(it, force)));
     List<ScriptFile> saved = save(context, id, files, folder, !json);
     int code =
         answer(

@@ -138,13 +138,12 @@ record RunTable(List<Row> rows, DatasetNames datasets) {
     }
     return summary.latest().entrySet().stream()
         .findFirst()
-        .map(
-            first ->
-                "step %s, %s %s"
-                    .formatted(
-                        QuantityFormat.count(summary.step()),
-                        first.getKey(),
-                        ScriptFacts.value(first.getValue(), Sentences.PLAIN)))
+        .map(first ->
+            "step %s, %s %s"
+                .formatted(
+                    QuantityFormat.count(summary.step()),
+                    first.getKey(),
+                    ScriptFacts.value(first.getValue(), Sentences.PLAIN)))
         .orElse("-");
   }
 

@@ -55,10 +55,9 @@ final class Git {
     String git =
         Programs.find("git", environment)
             .map(Path::toString)
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "Nothing was sent. Install git, so that the files that it ignores stay here."));
+            .orElseThrow(() ->
+                new UsageException(
+                    "Nothing was sent. Install git, so that the files that it ignores stay here."));
     Path top = repository(folder).orElse(null);
     try {
       if (top == null) {
@@ -118,7 +117,7 @@ final class Git {
       throws IOException {
     Path empty = Files.createTempDirectory("trainyard-git");
     try {
-      var unused = ask(empty, List.of(git, "init", "--bare"));
+      var _ = ask(empty, List.of(git, "init", "--bare"));
       Files.write(Files.createDirectories(empty.resolve("info")).resolve("exclude"), patterns);
       return list(folder, git, "--git-dir=" + empty, "--work-tree=" + folder);
     } finally {

@@ -57,7 +57,7 @@ final class Interruption implements AutoCloseable {
     if (!closed.copy().completeOnTimeout(false, running ? 5 : 0, TimeUnit.SECONDS).join()) {
       // Ends the wait for the master, so that the command can say what remains.
       host.close();
-      var unused = closed.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+      var _ = closed.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
     }
     Runtime.getRuntime().halt(code);
   }

@@ -34,10 +34,8 @@ record LeftFiles(ScriptWorkspaces workspaces) {
 
   static Table table(List<Folder> folders) {
     Table table = new Table("RUN", "NAME", "STATE", ">SIZE", "FOLDER");
-    folders.forEach(
-        it ->
-            table.row(
-                it.runId(), it.name(), it.state(), QuantityFormat.bytes(it.bytes()), it.path()));
+    folders.forEach(it ->
+        table.row(it.runId(), it.name(), it.state(), QuantityFormat.bytes(it.bytes()), it.path()));
     return table;
   }
 

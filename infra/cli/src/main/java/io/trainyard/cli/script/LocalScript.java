@@ -35,7 +35,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
   /** Returns the script's exit code. */
   int run(ScriptRequest request) throws IOException, InterruptedException {
     try {
-      var unused = context.ensureUp(true);
+      var _ = context.ensureUp(true);
     } catch (TrainyardException e) {
       // The host of a joined cluster may return while the script runs.
       if (e.code() != ErrorCode.MASTER_UNAVAILABLE) {
@@ -79,7 +79,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
   private boolean finish(ScriptHost host, ScriptEnd end) throws InterruptedException {
     CompletableFuture<Boolean> slow =
         new CompletableFuture<Boolean>().completeOnTimeout(true, 3, TimeUnit.SECONDS);
-    var unused =
+    var _ =
         slow.thenRun(() -> messages.say("The script has ended. Sending the rest of its run ..."));
     try {
       return host.finish(end, PATIENCE);

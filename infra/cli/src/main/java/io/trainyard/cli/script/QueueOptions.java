@@ -87,11 +87,10 @@ final class QueueOptions {
       throw new UsageException(
           "The data would take the place of " + path + " in this folder; rename one of them.");
     }
-    return UsageException.ifRefused(
-        () -> {
-          ScriptFile.checkName(path);
-          return path;
-        });
+    return UsageException.ifRefused(() -> {
+      ScriptFile.checkName(path);
+      return path;
+    });
   }
 
   private static String upload(SentFolder folder, String what, QueuedScript output)

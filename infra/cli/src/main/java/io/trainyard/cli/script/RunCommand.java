@@ -58,11 +58,10 @@ public final class RunCommand extends ClusterCommand {
       return new LocalScript(context, json, new ScriptMessages(context.terminal(), "")).run(local);
     }
     QueuedScript queued = QueuedScript.of(context, json, queue.detach);
-    return queued.run(
-        () -> {
-          ScriptRequest request = request(queue.send(Path.of("").toRealPath(), queued));
-          return context.client().scripts().begin(request, UUID.randomUUID().toString());
-        });
+    return queued.run(() -> {
+      ScriptRequest request = request(queue.send(Path.of("").toRealPath(), queued));
+      return context.client().scripts().begin(request, UUID.randomUUID().toString());
+    });
   }
 
   private ScriptRequest request(@Nullable ScriptJob job) {

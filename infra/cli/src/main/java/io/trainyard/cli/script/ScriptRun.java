@@ -51,7 +51,7 @@ final class ScriptRun implements ScriptSink {
     ScriptRun run =
         new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null), messages);
     try {
-      var unused =
+      var _ =
           CompletableFuture.supplyAsync(run::begun)
               .completeOnTimeout("", 5, TimeUnit.SECONDS)
               .join();
@@ -112,7 +112,7 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public void storeFile(String name, Path content) {
-    var unused = client().scripts().storeFile(begun(), name, content, TransferProgress.NONE);
+    var _ = client().scripts().storeFile(begun(), name, content, TransferProgress.NONE);
   }
 
   /** What the user has given on the command line stays. */
@@ -121,8 +121,7 @@ final class ScriptRun implements ScriptSink {
     String newName = saved.request().name() == null ? name : null;
     List<String> newTags = saved.request().tags() == null && !tags.isEmpty() ? tags : null;
     if (newName != null || newTags != null) {
-      var unused =
-          client().runs().annotate(begun(), new AnnotateRequest(newName, newTags, null, null));
+      var _ = client().runs().annotate(begun(), new AnnotateRequest(newName, newTags, null, null));
     }
   }
 

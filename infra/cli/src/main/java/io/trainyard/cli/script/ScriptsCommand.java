@@ -96,7 +96,7 @@ public final class ScriptsCommand extends ClusterCommand {
 
   private Optional<String> sandboxFailure() {
     try {
-      var unused = Bubblewrap.find(console().environment());
+      var _ = Bubblewrap.find(console().environment());
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of("No sandbox works on this computer. " + e.getMessage());
@@ -188,10 +188,9 @@ public final class ScriptsCommand extends ClusterCommand {
   private static List<String> sentences(ScriptPermission permission) {
     Stream<String> folders =
         permission.folders().stream()
-            .map(
-                it ->
-                    "Those of %s can %s %s."
-                        .formatted(it.person(), it.writable() ? "change" : "read", it.path()));
+            .map(it ->
+                "Those of %s can %s %s."
+                    .formatted(it.person(), it.writable() ? "change" : "read", it.path()));
     return Stream.concat(Stream.of(sentence(permission.people())), folders).toList();
   }
 
@@ -203,11 +202,10 @@ public final class ScriptsCommand extends ClusterCommand {
 
   private static List<String> checked(List<String> given) {
     return given.stream()
-        .map(
-            name ->
-                name.equalsIgnoreCase(Person.HOST)
-                    ? Person.HOST
-                    : UsageException.ifRefused(() -> Person.checkName(name)))
+        .map(name ->
+            name.equalsIgnoreCase(Person.HOST)
+                ? Person.HOST
+                : UsageException.ifRefused(() -> Person.checkName(name)))
         .toList();
   }
 

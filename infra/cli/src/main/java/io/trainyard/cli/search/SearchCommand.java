@@ -184,12 +184,11 @@ public final class SearchCommand implements Callable<Integer> {
     return client.people().own(all, SearchView::submittedBy).stream()
         .findFirst()
         .map(SearchView::searchId)
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.SEARCH_NOT_FOUND,
-                    all.isEmpty()
-                        ? "There are no searches yet. See `trainyard search --help`."
-                        : "`last` is your own last search, and you have none. See `trainyard search list`."));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.SEARCH_NOT_FOUND,
+                all.isEmpty()
+                    ? "There are no searches yet. See `trainyard search --help`."
+                    : "`last` is your own last search, and you have none. See `trainyard search list`."));
   }
 }

@@ -66,7 +66,7 @@ final class SearchOptions {
   /** The request; a UsageException names what is wrong for every dataset. */
   SearchRequest checkedRequest() {
     SearchRequest request = UsageException.ifRefused(() -> request(dataset));
-    var unused = UsageException.ifRefused(() -> checked(request));
+    var _ = UsageException.ifRefused(() -> checked(request));
     return request;
   }
 

@@ -27,7 +27,7 @@ public record Console(
     PrintWriter errorWriter,
     BufferedReader input,
     boolean isTerminal) {
-  @SuppressWarnings("SystemConsoleNull") // Java 17 only: null if a stream is redirected.
+  @SuppressWarnings("SystemConsoleNull") // Java 25 has no console if a stream is redirected.
   public static Console ofThisProcess() {
     Charset charset =
         System.console() == null ? StandardCharsets.UTF_8 : System.console().charset();

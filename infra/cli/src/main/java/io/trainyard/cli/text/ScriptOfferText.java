@@ -10,12 +10,11 @@ public final class ScriptOfferText {
 
   public static String gpus(ScriptOffer offer) {
     return offer.gpus().stream()
-        .map(
-            gpu ->
-                Words.printable(gpu.name())
-                    + (gpu.memoryBytes() == 0
-                        ? ""
-                        : " (" + Math.round(gpu.memoryBytes() / (double) (1 << 30)) + " GB)"))
+        .map(gpu ->
+            Words.printable(gpu.name())
+                + (gpu.memoryBytes() == 0
+                    ? ""
+                    : " (" + Math.round(gpu.memoryBytes() / (double) (1 << 30)) + " GB)"))
         .collect(Collectors.joining(", "));
   }
 

@@ -78,6 +78,6 @@ final class CloneSettings {
   /** Checks what does not depend on the cloned run. */
   private static void check(CloneRequest changes) {
     ModelType possible = AnyModelType.having(changes.additional().keySet());
-    var unused = changes.over(TaskRequest.DEFAULTS).toSpec(changes.modelOr(possible));
+    var _ = changes.over(TaskRequest.DEFAULTS).toSpec(changes.modelOr(possible));
   }
 }

@@ -54,9 +54,8 @@ public final class HyperparameterOptions {
       @Nullable Integer priority) {
     Map<String, Object> additional = new LinkedHashMap<>();
     HyperparameterCatalog.additional()
-        .forEach(
-            definition ->
-                given(definition).ifPresent(value -> additional.put(definition.key(), value)));
+        .forEach(definition ->
+            given(definition).ifPresent(value -> additional.put(definition.key(), value)));
     return new TaskRequest(
         dataset,
         given(HyperparameterCatalog.EPOCHS).map(Math::toIntExact).orElse(null),
@@ -85,12 +84,11 @@ public final class HyperparameterOptions {
     String title = group.name().charAt(0) + group.name().substring(1).toLowerCase(Locale.ROOT);
     ArgGroupSpec.Builder section =
         ArgGroupSpec.builder().validate(false).heading("%n" + title + ":%n");
-    options.forEach(
-        (hyperparameter, option) -> {
-          if (hyperparameter.group() == group) {
-            section.addArg(option);
-          }
-        });
+    options.forEach((hyperparameter, option) -> {
+      if (hyperparameter.group() == group) {
+        section.addArg(option);
+      }
+    });
     return section;
   }
 
@@ -140,11 +138,10 @@ public final class HyperparameterOptions {
       hyperparameter
           .defaultOf(model)
           .map(hyperparameter.type()::toText)
-          .ifPresent(
-              value ->
-                  models
-                      .computeIfAbsent(value, unseen -> new ArrayList<>())
-                      .add(model.name().toLowerCase(Locale.ROOT)));
+          .ifPresent(value ->
+              models
+                  .computeIfAbsent(value, unseen -> new ArrayList<>())
+                  .add(model.name().toLowerCase(Locale.ROOT)));
     }
     return models.entrySet().stream()
         .map(entry -> entry.getKey() + forModels(entry.getValue()))

@@ -36,11 +36,7 @@ public final class DesktopCommand extends ProcessCommand {
 
   /** The options with which JavaFX draws without a display. */
   public static final List<String> HEADLESS_DISPLAY =
-      List.of(
-          "-Dglass.platform=Monocle",
-          "-Dmonocle.platform=Headless",
-          "-Dprism.order=sw",
-          "-Djava.awt.headless=true");
+      List.of("-Dglass.platform=Headless", "-Dprism.order=sw", "-Djava.awt.headless=true");
 
   private static final Duration ARCHIVE_LIMIT = Duration.ofSeconds(5);
   private static final Duration REHEARSAL_LIMIT = Duration.ofMinutes(3);
@@ -95,6 +91,7 @@ public final class DesktopCommand extends ProcessCommand {
   private List<String> command(ClassPath classPath, List<String> flags) {
     List<String> command = new ArrayList<>();
     command.add(CurrentJava.path().toString());
+    command.addAll(CurrentJava.FLAGS);
     // With this initial heap, the window opens before the first garbage collection.
     command.addAll(List.of("-Xms192m", "-Xmx768m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
     command.addAll(List.of(COMPILER, "-Xshare:auto"));

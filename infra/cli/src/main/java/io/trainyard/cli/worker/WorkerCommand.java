@@ -129,7 +129,7 @@ public final class WorkerCommand extends CommandGroup {
     requireLocalCluster();
     SupervisorClient supervisor = new SupervisorClient(console.home());
     supervisor.removeWorker(worker);
-    var unused =
+    var _ =
         awaitStatus(
             supervisor,
             status ->

@@ -194,48 +194,46 @@ class CompareCommandTest {
     double[] accuracies = {0.97, 0.95};
     List<Metric> points = new ArrayList<>();
     IntStream.range(0, losses.length)
-        .forEach(
-            i ->
-                points.add(
-                    new Metric.Iteration(
-                        run,
-                        1,
-                        i + 1,
-                        "w",
-                        1,
-                        2,
-                        i + 1,
-                        3,
-                        losses[i],
-                        2_000,
-                        CommandTestCluster.NOW,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null)));
+        .forEach(i ->
+            points.add(
+                new Metric.Iteration(
+                    run,
+                    1,
+                    i + 1,
+                    "w",
+                    1,
+                    2,
+                    i + 1,
+                    3,
+                    losses[i],
+                    2_000,
+                    CommandTestCluster.NOW,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null)));
     IntStream.range(0, accuracies.length)
-        .forEach(
-            i ->
-                points.add(
-                    new Metric.Epoch(
-                        run,
-                        1,
-                        i + 4,
-                        "w",
-                        i + 1,
-                        2,
-                        3 + i,
-                        0.5,
-                        0.2,
-                        accuracies[i],
-                        1,
-                        2_000,
-                        CommandTestCluster.NOW,
-                        null)));
+        .forEach(i ->
+            points.add(
+                new Metric.Epoch(
+                    run,
+                    1,
+                    i + 4,
+                    "w",
+                    i + 1,
+                    2,
+                    3 + i,
+                    0.5,
+                    0.2,
+                    accuracies[i],
+                    1,
+                    2_000,
+                    CommandTestCluster.NOW,
+                    null)));
     return points;
   }
 

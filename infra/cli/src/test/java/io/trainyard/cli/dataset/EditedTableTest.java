@@ -76,11 +76,10 @@ class EditedTableTest {
         "line,label/2.5,cat > needs a whole number as line"
       })
   void faultsAreNamed(String text, String sentence) {
-    assertThatThrownBy(
-            () ->
-                read(text.replace('/', '\n').getBytes(StandardCharsets.UTF_8), null).rows().stream()
-                    .map(row -> row.whole("line") + row.text("label"))
-                    .forEach(row -> assertThat(row).isNotEmpty()))
+    assertThatThrownBy(() ->
+            read(text.replace('/', '\n').getBytes(StandardCharsets.UTF_8), null).rows().stream()
+                .map(row -> row.whole("line") + row.text("label"))
+                .forEach(row -> assertThat(row).isNotEmpty()))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(sentence);
   }

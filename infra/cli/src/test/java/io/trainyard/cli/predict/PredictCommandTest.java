@@ -100,13 +100,11 @@ class PredictCommandTest {
     PICTURE
         .matcher(body)
         .results()
-        .forEach(
-            file ->
-                predictions.add(
-                    file.group(1).startsWith("text")
-                        ? ItemPrediction.ofClass(
-                            file.group(1), List.of(), null, "It is no picture.")
-                        : cat(file.group(1))));
+        .forEach(file ->
+            predictions.add(
+                file.group(1).startsWith("text")
+                    ? ItemPrediction.ofClass(file.group(1), List.of(), null, "It is no picture.")
+                    : cat(file.group(1))));
     return predictions.isEmpty() ? List.of(cat("1")) : predictions;
   }
 

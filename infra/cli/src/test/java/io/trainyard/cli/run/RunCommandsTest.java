@@ -307,10 +307,9 @@ class RunCommandsTest {
             "notes       second?[2J",
             "checkpoint  iteration 430, epoch 1, validation accuracy 97.79 %, 2.7 MB, "
                 + "c".repeat(64))
-        .anyMatch(
-            line ->
-                line.startsWith(
-                    "steered     learning rate 0.0005, applied after iteration 512; requested 2026"))
+        .anyMatch(line ->
+            line.startsWith(
+                "steered     learning rate 0.0005, applied after iteration 512; requested 2026"))
         .anyMatch(line -> line.contains(" 4 epochs, not applied: replaced by a later request;"))
         .anyMatch(line -> line.contains(" 8 epochs, not applied: run ended;"))
         .anyMatch(line -> line.matches(" +1 +worker-1 +LOST +0 +430 .* was killed"))

@@ -39,7 +39,7 @@ class SentFolderTest {
         "trainyard-results/a");
     Files.writeString(folder.resolve(".gitignore"), "*.pt\nlogs/\n");
     if (repository) {
-      var unused =
+      var _ =
           Programs.output(
               new ProcessBuilder("git", "init", folder.toString()), Duration.ofMinutes(1));
     }
@@ -102,7 +102,7 @@ class SentFolderTest {
     Files.write(
         folder.resolve(".gitignore"),
         List.of(pattern, "secrets.yaml", "/train.py", place + "/own.txt"));
-    var unused =
+    var _ =
         Programs.output(
             new ProcessBuilder("git", "init", folder.toString()), Duration.ofMinutes(1));
 

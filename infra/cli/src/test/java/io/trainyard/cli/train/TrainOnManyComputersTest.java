@@ -48,11 +48,10 @@ class TrainOnManyComputersTest {
 
   private static List<ComputerWork> room() {
     return IntStream.range(0, 10)
-        .mapToObj(
-            i ->
-                i < 8
-                    ? new ComputerWork("pc" + i, 0.125, i == 0 ? null : 60.0, null, null, null)
-                    : new ComputerWork("pc" + i, 0, null, null, "SHORT_RUN", null))
+        .mapToObj(i ->
+            i < 8
+                ? new ComputerWork("pc" + i, 0.125, i == 0 ? null : 60.0, null, null, null)
+                : new ComputerWork("pc" + i, 0, null, null, "SHORT_RUN", null))
         .toList();
   }
 

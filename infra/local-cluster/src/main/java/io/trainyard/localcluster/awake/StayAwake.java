@@ -47,7 +47,7 @@ public final class StayAwake {
             cluster,
             new MasterQuery(config.home().token().bearer()),
             new AwakePolicy(joinedAs, Clock.systemUTC()));
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("stay-awake"))
             .scheduleWithFixedDelay(
                 awake::tick, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);

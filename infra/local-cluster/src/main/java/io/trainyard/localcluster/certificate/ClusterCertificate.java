@@ -5,8 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFolder;
-import io.trainyard.localcluster.install.JavaInstallation;
-import io.trainyard.localcluster.install.ServiceJava;
+import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.system.file.PatientFiles;
 import io.trainyard.system.tls.Fingerprint;
 import java.io.IOException;
@@ -102,11 +101,10 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
 
   /** Runs keytool, because Java has no public method that creates a certificate. */
   private static void generate(Path file, Path passwordFile) throws IOException {
-    Path java =
-        ServiceJava.ofThisMachine().find().orElseGet(JavaInstallation::ofThisProcess).executable();
+
     List<String> command =
         List.of(
-            java.resolveSibling("keytool").toString(),
+            CurrentJava.path().resolveSibling("keytool").toString(),
             // The tool ends before the optimising compiler would pay off.
             "-J-XX:TieredStopAtLevel=1",
             "-J-XX:+UseSerialGC",

@@ -49,7 +49,7 @@ public record LocalSecrets(TrainyardHome home) {
       }
       if (alsoToken) {
         PatientFiles.delete(home.tokenFile());
-        var unused = home.token();
+        var _ = home.token();
       }
     }
   }

@@ -42,24 +42,22 @@ public record ComposeFolder(Path folder, Path secrets) {
     String named = environment.getOrDefault(VARIABLE, "");
     if (!named.isBlank()) {
       return of(Path.of(named).toAbsolutePath(), own)
-          .orElseThrow(
-              () ->
-                  new LocalClusterException(
-                      VARIABLE + " is " + named + ", which has no " + FILE + "."));
+          .orElseThrow(() ->
+              new LocalClusterException(
+                  VARIABLE + " is " + named + ", which has no " + FILE + "."));
     }
     return Stream.of(Installation.ownLocation(), Path.of("").toAbsolutePath())
         .flatMap(start -> Stream.iterate(start, Objects::nonNull, Path::getParent))
         .map(place -> of(place.resolve(PATH_IN_SOURCES), own))
         .flatMap(Optional::stream)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new LocalClusterException(
-                    "The folder infra/compose with "
-                        + FILE
-                        + " is not here; set "
-                        + VARIABLE
-                        + " to it."));
+        .orElseThrow(() ->
+            new LocalClusterException(
+                "The folder infra/compose with "
+                    + FILE
+                    + " is not here; set "
+                    + VARIABLE
+                    + " to it."));
   }
 
   private static Optional<ComposeFolder> of(Path folder, Path own) {

@@ -43,11 +43,10 @@ public final class ComposeTool {
     String project = environment.getOrDefault("COMPOSE_PROJECT_NAME", "trainyard");
     return installedProgram()
         .map(program -> new ComposeTool(folder, program, project))
-        .orElseThrow(
-            () ->
-                new LocalClusterException(
-                    "Neither `docker compose` nor `docker-compose` can be run: install Docker with"
-                        + " compose, or start a local cluster: trainyard up."));
+        .orElseThrow(() ->
+            new LocalClusterException(
+                "Neither `docker compose` nor `docker-compose` can be run: install Docker with"
+                    + " compose, or start a local cluster: trainyard up."));
   }
 
   /** Returns whether one of them is installed. Docker's engine need not run. */

@@ -72,11 +72,10 @@ public record LocalClusterStatus(
   Optional<ServiceStatus> awaited() {
     return services.stream()
         .filter(service -> NEEDED.contains(service.kind()))
-        .filter(
-            service ->
-                services.stream()
-                    .filter(other -> other.kind() == service.kind())
-                    .allMatch(LocalClusterStatus::isAway))
+        .filter(service ->
+            services.stream()
+                .filter(other -> other.kind() == service.kind())
+                .allMatch(LocalClusterStatus::isAway))
         .findFirst();
   }
 

@@ -115,7 +115,7 @@ public final class LocalStart {
       // A supervisor that has failed or is stopping may still change the folders.
       new LocalClusterShutdown(supervisor).shutDown();
     }
-    var unused = new InterruptedWork(wanted.home(), listener::note).settle();
+    var _ = new InterruptedWork(wanted.home(), listener::note).settle();
     if (running.filter(wanted::accepts).isEmpty()) {
       try {
         replace(running, defaults);
@@ -146,8 +146,7 @@ public final class LocalStart {
   private void checkRedis(StartPlan plan) {
     if (plan.services().isCluster()) {
       Path unpacked = wanted.home().folder().resolve("bin");
-      var unused =
-          new RedisBinary(SearchPath.of(environment), Installation.find(), unpacked).find();
+      var _ = new RedisBinary(SearchPath.of(environment), Installation.find(), unpacked).find();
     }
   }
 

@@ -15,35 +15,32 @@ public record RunningScripts(TrainyardHome home) {
   public Optional<String> stopNotice() throws IOException {
     return home.workspaces()
         .runningNames()
-        .map(
-            names ->
-                "Ending these scripts, which have %d s to save: %s."
-                    .formatted(ScriptWorkspaces.TIME_TO_SAVE.toSeconds(), names));
+        .map(names ->
+            "Ending these scripts, which have %d s to save: %s."
+                .formatted(ScriptWorkspaces.TIME_TO_SAVE.toSeconds(), names));
   }
 
   /** Returns when no script runs. None starts until the lock is closed. */
   public LockFile awaitEnd(Consumer<String> waiting) throws IOException, InterruptedException {
-    return hold(
-        names -> {
-          waiting.accept(
-              "Waiting until these scripts have ended, because Trainyard must stop: "
-                  + names
-                  + ". No others start here meanwhile. Ctrl+C cancels, and leaves them running.");
-          while (!home.workspaces().awaitIdle(Duration.ofHours(1))) {
-            waiting.accept("Still waiting for the scripts ...");
-          }
-        });
+    return hold(names -> {
+      waiting.accept(
+          "Waiting until these scripts have ended, because Trainyard must stop: "
+              + names
+              + ". No others start here meanwhile. Ctrl+C cancels, and leaves them running.");
+      while (!home.workspaces().awaitIdle(Duration.ofHours(1))) {
+        waiting.accept("Still waiting for the scripts ...");
+      }
+    });
   }
 
   /** Throws if a script runs. None starts until the lock is closed. */
   public LockFile requireNone() throws IOException, InterruptedException {
-    return hold(
-        names -> {
-          throw new LocalClusterException(
-              "Nothing has changed, because this would end running scripts: "
-                  + names
-                  + ". Try again when they have ended.");
-        });
+    return hold(names -> {
+      throw new LocalClusterException(
+          "Nothing has changed, because this would end running scripts: "
+              + names
+              + ". Try again when they have ended.");
+    });
   }
 
   private interface Reaction {

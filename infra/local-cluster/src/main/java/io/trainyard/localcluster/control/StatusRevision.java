@@ -25,7 +25,7 @@ final class StatusRevision {
     if (seen == count) {
       long ticket = tickets++;
       waiting.put(ticket, news);
-      var unused = news.whenComplete((done, failure) -> forget(ticket));
+      var _ = news.whenComplete((done, failure) -> forget(ticket));
     } else {
       news.complete(null);
     }

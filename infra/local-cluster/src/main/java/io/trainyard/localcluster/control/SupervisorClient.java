@@ -3,7 +3,6 @@ package io.trainyard.localcluster.control;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -173,15 +172,11 @@ public final class SupervisorClient {
         Objects.requireNonNullElse(worker, ""));
   }
 
-  /** If the supervisor exits while it answers, Java 17 returns a short body, and Java 25 throws. */
+  /** Reading fails if the supervisor exits while it answers. */
   private static byte[] readBody(HttpURLConnection connection) throws IOException {
     try (InputStream in = connection.getInputStream()) {
       try {
-        byte[] body = in.readAllBytes();
-        if (body.length < connection.getContentLengthLong()) {
-          throw new EOFException();
-        }
-        return body;
+        return in.readAllBytes();
       } catch (SocketTimeoutException e) {
         throw e;
       } catch (IOException e) {

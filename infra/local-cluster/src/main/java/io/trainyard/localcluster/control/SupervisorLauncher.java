@@ -45,6 +45,7 @@ public record SupervisorLauncher(SupervisorOptions options) {
     List<String> command =
         new ArrayList<>(detachedCommandPrefix(System.getProperty("os.name"), System.getenv()));
     command.add(CurrentJava.path().toString());
+    command.addAll(CurrentJava.FLAGS);
     command.addAll(List.of("-Xms16m", "-Xmx64m", "-Xss512k", "-XX:+UseSerialGC"));
     command.addAll(
         List.of(

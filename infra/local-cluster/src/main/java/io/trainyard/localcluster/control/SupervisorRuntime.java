@@ -166,8 +166,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
     if (options.extraWorkers()) {
       ExtraWorkers.startFor(started, ThreadLimit.of(System.getenv()));
     }
-    var unused =
-        started.supervisor().outcome().thenAcceptAsync(failed -> failed.ifPresent(this::fail));
+    var _ = started.supervisor().outcome().thenAcceptAsync(failed -> failed.ifPresent(this::fail));
   }
 
   /** The supervisor has already started to stop the services. */
@@ -203,7 +202,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
     failure = sentence;
     revision.increment();
     Executor later = CompletableFuture.delayedExecutor(SECONDS_AFTER_FAILURE, TimeUnit.SECONDS);
-    var unused =
+    var _ =
         CompletableFuture.runAsync(this::down, later)
             .whenComplete((done, e) -> LOG.info("exiting after a failed start"));
   }

@@ -157,7 +157,7 @@ final class SupervisorServer implements AutoCloseable {
       return;
     }
     long wait = Math.min(Long.parseLong(asked.group(2)), LONGEST_WAIT.toSeconds());
-    var unused =
+    var _ =
         revision
             .changeAfter(Long.parseLong(asked.group(1)))
             .completeOnTimeout(null, wait, TimeUnit.SECONDS)

@@ -112,7 +112,7 @@ public record LocalClusterFolder(Path root) {
   }
 
   public Path passwordFile() throws IOException {
-    var unused = readOrCreate(PASSWORD_FILE);
+    var _ = readOrCreate(PASSWORD_FILE);
     return root.resolve(PASSWORD_FILE);
   }
 

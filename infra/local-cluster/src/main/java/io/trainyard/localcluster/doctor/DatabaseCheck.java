@@ -44,10 +44,9 @@ public record DatabaseCheck(TrainyardHome home, Installation installation) {
   public Optional<String> whyUnusable() throws IOException {
     return Optional.of(run())
         .filter(report -> report.state() == DatabaseReport.State.BROKEN)
-        .map(
-            report ->
-                report.text()
-                    + "; nothing was deleted, and `trainyard recover` brings your models and datasets back, also without a backup.");
+        .map(report ->
+            report.text()
+                + "; nothing was deleted, and `trainyard recover` brings your models and datasets back, also without a backup.");
   }
 
   /**

@@ -35,6 +35,7 @@ record DisplayCheck(Installation installation, String display) {
         List.of(
             CurrentJava.path().toString(),
             "-XX:+UseSerialGC",
+            "--enable-native-access=ALL-UNNAMED",
             "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
             "-cp",

@@ -6,9 +6,9 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.CassandraJava;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaDownload;
-import io.trainyard.localcluster.install.ServiceJava;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.launch.NativeCheckLaunchConfig;
 import io.trainyard.localcluster.mode.HomeMode;
@@ -88,7 +88,7 @@ public final class DoctorChecks {
   }
 
   private Optional<JavaDownload> neededJava() {
-    return !SystemRequirements.isWindows() && ServiceJava.ofThisMachine().find().isEmpty()
+    return !SystemRequirements.isWindows() && CassandraJava.ofThisMachine().find().isEmpty()
         ? Optional.of(JavaDownload.ofThisMachine(environment))
         : Optional.empty();
   }

@@ -2,11 +2,11 @@ package io.trainyard.localcluster.doctor;
 
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.install.CassandraJava;
 import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.JavaInstallation;
 import io.trainyard.localcluster.install.RedisBinary;
-import io.trainyard.localcluster.install.ServiceJava;
 import io.trainyard.system.converter.ConverterProgram;
 import io.trainyard.system.converter.HeifConverter;
 import io.trainyard.system.converter.InstallCommand;
@@ -26,21 +26,21 @@ final class ProgramChecks {
 
   private ProgramChecks() {}
 
-  /** Checks the Java of this process, and the one that runs the services. */
+  /** Checks the Java of this process, and the one for Cassandra. */
   static DoctorFinding java() {
     return java(
         Runtime.version(),
         System.getProperty("java.vendor", ""),
         CurrentJava.path(),
-        ServiceJava.ofThisMachine().find());
+        CassandraJava.ofThisMachine().find());
   }
 
   /**
    * @param program the java executable of this process
-   * @param services the Java for the services; empty if there is none
+   * @param cassandra the Java for Cassandra; empty if there is none
    */
   static DoctorFinding java(
-      Runtime.Version version, String vendor, Path program, Optional<JavaInstallation> services) {
+      Runtime.Version version, String vendor, Path program, Optional<JavaInstallation> cassandra) {
     String number =
         version.version().stream().map(String::valueOf).collect(Collectors.joining("."));
     String java = "Java " + number + (vendor.isBlank() ? "" : " from " + vendor);
@@ -48,15 +48,14 @@ final class ProgramChecks {
       return DoctorFinding.fails(
           JAVA,
           java + " has no executable file " + program + " to start the services",
-          Shell.HERE.set("JAVA_HOME", "/path/to/jdk-17"));
+          Shell.HERE.set("JAVA_HOME", "/path/to/jdk-25"));
     }
-    if (services.isEmpty() && Shell.HERE == Shell.POSIX) {
+    if (cassandra.isEmpty() && Shell.HERE == Shell.POSIX) {
       return DoctorFinding.ok(
           JAVA, java + ", " + program + "; a local cluster downloads Java 17 for Cassandra");
     }
-    Path other = services.map(JavaInstallation::executable).orElse(program);
-    return DoctorFinding.ok(
-        JAVA, java + ", " + program + (other.equals(program) ? "" : "; the services use " + other));
+    String other = cassandra.map(it -> "; Cassandra uses " + it.executable()).orElse("");
+    return DoctorFinding.ok(JAVA, java + ", " + program + other);
   }
 
   /** Checks that Redis starts: the installed one, or else the one that Trainyard contains. */

@@ -47,11 +47,10 @@ record SupportedClustersCheck(String system, DockerStatus dockerStatus) {
     }
     String now =
         cluster
-            .map(
-                running ->
-                    running.isEmbedded()
-                        ? "The embedded mode is running; the local cluster can run here"
-                        : "The " + running.topology() + " local cluster is running")
+            .map(running ->
+                running.isEmbedded()
+                    ? "The embedded mode is running; the local cluster can run here"
+                    : "The " + running.topology() + " local cluster is running")
             .orElse("The local cluster can run here");
     return switch (dockerStatus) {
       case READY -> DoctorFinding.ok(NAME, now + ", and so can the cluster in containers");

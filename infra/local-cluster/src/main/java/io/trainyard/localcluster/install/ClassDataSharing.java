@@ -60,7 +60,7 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
 
     private JavaInstallation java() {
       JavaInstallation own = JavaInstallation.ofThisProcess();
-      return program.hasParent() ? ServiceJava.ofThisMachine().find().orElse(own) : own;
+      return this == CASSANDRA ? CassandraJava.ofThisMachine().find().orElse(own) : own;
     }
 
     String prefix() {

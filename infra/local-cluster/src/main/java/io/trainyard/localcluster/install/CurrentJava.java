@@ -2,9 +2,14 @@ package io.trainyard.localcluster.install;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The {@code java} executable that runs this process. Child processes use the same one. */
 public final class CurrentJava {
+  /** Our libraries load native code and use sun.misc.Unsafe. Java would warn of both. */
+  public static final List<String> FLAGS =
+      List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+
   private CurrentJava() {}
 
   public static Path path() {

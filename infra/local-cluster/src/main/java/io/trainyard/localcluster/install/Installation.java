@@ -62,11 +62,10 @@ public sealed interface Installation {
     Path sources = Path.of(System.getProperty("trainyard.sources", "")).toAbsolutePath();
     return Distribution.around(ownLocation())
         .or(() -> SourceTree.around(sources))
-        .orElseThrow(
-            () ->
-                new LocalClusterException(
-                    "The programs of the services were not found; build them with"
-                        + " ./mvnw -DskipTests package."));
+        .orElseThrow(() ->
+            new LocalClusterException(
+                "The programs of the services were not found; build them with"
+                    + " ./mvnw -DskipTests package."));
   }
 
   static Path ownLocation() {

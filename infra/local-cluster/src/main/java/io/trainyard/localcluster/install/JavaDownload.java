@@ -23,7 +23,7 @@ import java.util.Map;
  * Downloads the newest Java 17 runtime of Eclipse Temurin, and compares it with the checksum that
  * Adoptium publishes. Blocking; of several processes, one downloads and the others wait for it.
  *
- * @param folder where {@link ServiceJava} finds it afterwards
+ * @param folder where {@link CassandraJava} finds it afterwards
  * @param system the value of os.name
  * @param processor the value of os.arch
  */
@@ -31,14 +31,14 @@ public record JavaDownload(
     Map<String, String> environment, Path folder, String system, String processor) {
   public static final String VARIABLE = "TRAINYARD_JAVA_MIRROR";
 
-  static final String NAME = "temurin-" + ServiceJava.NEEDED;
+  static final String NAME = "temurin-" + CassandraJava.NEEDED;
 
   private static final long MAX_LIST_BYTES = 1_000_000;
 
   public static JavaDownload ofThisMachine(Map<String, String> environment) {
     return new JavaDownload(
         environment,
-        Path.of(System.getProperty("user.home")).resolve(ServiceJava.DOWNLOADS),
+        Path.of(System.getProperty("user.home")).resolve(CassandraJava.DOWNLOADS),
         System.getProperty("os.name"),
         System.getProperty("os.arch"));
   }
@@ -49,7 +49,7 @@ public record JavaDownload(
     return "%s/v3/assets/latest/%s/hotspot?image_type=jre&os=%s&architecture=%s"
         .formatted(
             api.isEmpty() ? "https://api.adoptium.net" : api,
-            ServiceJava.NEEDED,
+            CassandraJava.NEEDED,
             system.startsWith("Mac") ? "mac" : "linux",
             processor.matches("amd64|x86_64") ? "x64" : processor);
   }
@@ -84,7 +84,7 @@ public record JavaDownload(
       try (FileChannel lock =
           FileChannel.open(
               folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        var unused = lock.lock();
+        var _ = lock.lock();
         if (JavaInstallation.in(folder.resolve(NAME)).isEmpty()) {
           Downloader downloader = new Downloader(environment);
           Download archive = newest(downloader);
@@ -155,10 +155,12 @@ public record JavaDownload(
   }
 
   private static Path homeIn(Path unpacked) throws DownloadException {
-    Path ofMac = unpacked.resolve(ServiceJava.MAC_HOME);
+    Path ofMac = unpacked.resolve(CassandraJava.MAC_HOME);
     Path home = Files.isDirectory(ofMac) ? ofMac : unpacked;
-    if (JavaInstallation.in(home).filter(java -> java.feature() == ServiceJava.NEEDED).isEmpty()) {
-      throw refused("the file that it sends is no Java " + ServiceJava.NEEDED);
+    if (JavaInstallation.in(home)
+        .filter(java -> java.feature() == CassandraJava.NEEDED)
+        .isEmpty()) {
+      throw refused("the file that it sends is no Java " + CassandraJava.NEEDED);
     }
     return home;
   }

@@ -52,11 +52,10 @@ public final class RedisBinary {
         .flatMap(program -> tryOut(program).stream())
         .filter(found -> found.version().compareTo(OLDEST) >= 0)
         .reduce((best, next) -> next.version().compareTo(best.version()) > 0 ? next : best)
-        .orElseThrow(
-            () ->
-                new LocalClusterException(
-                    "Redis does not start on this machine; install redis-server or valkey-server and try again: "
-                        + installCommand()));
+        .orElseThrow(() ->
+            new LocalClusterException(
+                "Redis does not start on this machine; install redis-server or valkey-server and try again: "
+                    + installCommand()));
   }
 
   /** The command that installs one with the package manager of this computer. */
@@ -80,7 +79,7 @@ public final class RedisBinary {
   /** Copies the programs, because the files of an installation need not be executable. */
   private List<Path> bundled() {
     try {
-      var unused = copyAll("lib");
+      var _ = copyAll("lib");
       return copyAll("bin");
     } catch (IOException e) {
       throw new LocalClusterException(

@@ -27,7 +27,7 @@ public final class SystemRequirements {
       Topology topology, Map<String, String> environment, Download.Progress ofJava)
       throws InterruptedException {
     check(topology, System.getProperty("os.name"));
-    if (topology.isCluster() && ServiceJava.ofThisMachine().find().isEmpty()) {
+    if (topology.isCluster() && CassandraJava.ofThisMachine().find().isEmpty()) {
       JavaDownload.ofThisMachine(environment).install(ofJava);
     }
   }

@@ -20,7 +20,7 @@ public record ComposeSharing(ComposeFolder folder, ComposeTool tool) {
 
   HostedGateway open() throws IOException {
     if (running().isEmpty()) {
-      var unused = certificate();
+      var _ = certificate();
       // A container whose start has failed would keep its port.
       run("rm", "--stop", "--force", GATEWAY);
       // The other containers keep their settings, whatever the variables of this shell are.

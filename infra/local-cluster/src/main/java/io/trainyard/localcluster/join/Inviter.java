@@ -90,7 +90,7 @@ public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
           "Only a cluster takes computers that lend their cores; `trainyard up` moves the data into one.");
     }
     // This creates the certificate, for which the supervisor's answer would take too long.
-    var unused = ClusterCertificate.of(folder());
+    var _ = ClusterCertificate.of(folder());
     new SupervisorClient(home).share();
     return gateway();
   }

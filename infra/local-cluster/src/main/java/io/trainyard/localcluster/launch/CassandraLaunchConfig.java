@@ -4,6 +4,7 @@ import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.data.DataLayoutFingerprint;
+import io.trainyard.localcluster.install.CassandraJava;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
 import io.trainyard.localcluster.install.Installation.Program;
 import io.trainyard.localcluster.port.PortGuard;
@@ -28,7 +29,9 @@ record CassandraLaunchConfig(LocalClusterConfig config) {
     Path yaml = write(node, "cassandra.yaml", yaml(node));
     Path rack = write(node, "rackdc.properties", "dc=dc1\nrack=rack1\n");
     Path logging = write(node, "logback.xml", Resources.text(getClass(), "cassandra-logback.xml"));
-    return new JavaCommandLine(config.folder().scratch(node), config.folder().logs())
+    Path java = CassandraJava.ofThisMachine().require().executable();
+    return new JavaCommandLine(java, config.folder().scratch(node), config.folder().logs())
+        .add("-Dfile.encoding=UTF-8")
         .withGuardedPorts()
         .add("-Dcassandra.native.epoll.enabled=" + !PortGuard.isSupported())
         .add("-Xms256m", "-Xmx400m", "-Xss512k", "-XX:MaxDirectMemorySize=128m")

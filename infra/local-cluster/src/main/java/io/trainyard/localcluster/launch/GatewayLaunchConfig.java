@@ -60,7 +60,7 @@ record GatewayLaunchConfig(LocalClusterConfig config) {
   private List<String> command(Service service, Class<?> main, Record settings) throws IOException {
     Path file = config.folder().config(service, "config.json");
     PrivateFile.writeJson(file, settings);
-    return new JavaCommandLine(config.folder().scratch(service), config.folder().logs())
+    return JavaCommandLine.of(config.folder().scratch(service), config.folder().logs())
         .add("-Xms16m", "-Xmx256m", "-Xss256k", "-XX:MaxDirectMemorySize=128m")
         .add("-Dlogback.configurationFile=supervisor-logback.xml")
         .run(config.installation().classPath(Program.GATEWAY), main.getName(), file.toString());

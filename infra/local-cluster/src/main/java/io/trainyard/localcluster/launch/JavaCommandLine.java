@@ -1,8 +1,7 @@
 package io.trainyard.localcluster.launch;
 
 import io.trainyard.localcluster.install.ClassPath;
-import io.trainyard.localcluster.install.JavaInstallation;
-import io.trainyard.localcluster.install.ServiceJava;
+import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.port.PortGuard;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,16 +17,17 @@ final class JavaCommandLine {
 
   private final List<String> command = new ArrayList<>();
 
-  JavaCommandLine(Path scratch, Path crashLogs) {
-    // Without a fitting Java, a local cluster does not start, but `trainyard doctor` checks the
-    // rest.
-    JavaInstallation java =
-        ServiceJava.ofThisMachine().find().orElseGet(JavaInstallation::ofThisProcess);
-    command.add(java.executable().toString());
+  /** For the Java of this process. */
+  static JavaCommandLine of(Path scratch, Path crashLogs) {
+    return new JavaCommandLine(CurrentJava.path(), scratch, crashLogs).add(CurrentJava.FLAGS);
+  }
+
+  JavaCommandLine(Path java, Path scratch, Path crashLogs) {
+    command.add(java.toString());
     add("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError");
     add("-XX:ErrorFile=" + crashLogs.resolve("hs_err_pid%p.log"));
     add("-XX:ReplayDataFile=" + crashLogs.resolve("replay_pid%p.log"));
-    add("-Djava.io.tmpdir=" + scratch, "-Djna.tmpdir=" + scratch, "-Dfile.encoding=UTF-8");
+    add("-Djava.io.tmpdir=" + scratch, "-Djna.tmpdir=" + scratch);
     // Kafka changes words to upper case in the default locale, and cannot start in Turkish.
     add("-Duser.language=en", "-Duser.country=US");
   }

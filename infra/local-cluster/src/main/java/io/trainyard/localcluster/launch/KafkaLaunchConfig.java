@@ -25,7 +25,7 @@ record KafkaLaunchConfig(LocalClusterConfig config) {
     String ofMove = config.folder().isTargetOfMove() ? "\ncontrolled.shutdown.enable=false\n" : "";
     Files.writeString(properties, properties(broker) + ofMove);
     Files.writeString(logging, Resources.text(getClass(), "kafka-log4j2.xml"));
-    return new JavaCommandLine(config.folder().scratch(broker), config.folder().logs())
+    return JavaCommandLine.of(config.folder().scratch(broker), config.folder().logs())
         .withGuardedPorts()
         .add("-Xms64m", "-Xmx256m", "-Xss512k", "-XX:MaxDirectMemorySize=64m")
         .add("-XX:TieredStopAtLevel=1", "-Djava.net.preferIPv4Stack=true")

@@ -19,7 +19,7 @@ public record NativeCheckLaunchConfig(TrainyardHome home, Installation installat
   /** Returns the command that runs the node program with these arguments. */
   public List<String> command(Path scratch, List<String> arguments) {
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
-    return new JavaCommandLine(scratch, scratch)
+    return JavaCommandLine.of(scratch, scratch)
         .add(NodeJvmTuning.forThisMachine().workerFlags(natives(), new ThreadLimit(1)))
         .add(archives.flags(ClassDataSharing.JvmKind.EMBEDDED_WORKER, false))
         .run(

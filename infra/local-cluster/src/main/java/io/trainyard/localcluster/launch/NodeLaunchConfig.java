@@ -74,7 +74,7 @@ final class NodeLaunchConfig {
     Path natives =
         new NativeLibrariesFolder(config.installation(), config.home().nativeLibraries()).folder();
     JavaCommandLine line =
-        new JavaCommandLine(config.folder().scratch(node), config.folder().logs());
+        JavaCommandLine.of(config.folder().scratch(node), config.folder().logs());
     return node.kind() == ServiceKind.WORKER
         ? line.add(tuning.workerFlags(natives, ThreadLimit.of(inherited)))
         : line.withGuardedPorts().add(tuning.masterFlags(natives));

@@ -53,10 +53,9 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
     Optional<MoveCommit> move = MoveCommit.pending(home);
     return Topology.withOwnData().stream()
         .filter(candidate -> move.isEmpty() || !move.get().from().equals(candidate.name()))
-        .filter(
-            candidate ->
-                LocalClusterFolder.of(home, candidate).hasData()
-                    || move.filter(known -> known.to().equals(candidate.name())).isPresent())
+        .filter(candidate ->
+            LocalClusterFolder.of(home, candidate).hasData()
+                || move.filter(known -> known.to().equals(candidate.name())).isPresent())
         .toList();
   }
 

@@ -104,10 +104,9 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
   public static Optional<MoveCommit> pending(TrainyardHome home) {
     try {
       return Optional.of(Json.read(Files.readAllBytes(file(home)), MoveCommit.class))
-          .filter(
-              move ->
-                  LocalClusterFolder.ofMove(home).hasData()
-                      != new LocalClusterFolder(home.localClusterFolder(move.to)).hasData());
+          .filter(move ->
+              LocalClusterFolder.ofMove(home).hasData()
+                  != new LocalClusterFolder(home.localClusterFolder(move.to)).hasData());
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

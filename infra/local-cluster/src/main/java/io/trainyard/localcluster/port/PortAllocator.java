@@ -61,17 +61,15 @@ public final class PortAllocator {
   public ServiceEndpoints addRemote(ServiceEndpoints own, Map<String, String> remote) {
     Map<Service, Integer> ports = new HashMap<>(own.clientPorts());
     boolean ring = remote.keySet().stream().filter(n -> n.startsWith("cassandra")).count() > 1;
-    remote.forEach(
-        (name, address) -> {
-          Service service = Service.named(name);
-          int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-          boolean fixed =
-              service.kind() == ServiceKind.KAFKA
-                  || (service.kind() == ServiceKind.CASSANDRA && ring);
-          ports.put(
-              service,
-              fixed ? allocateRemote(service, port) : allocateFree(service.host(), port, Set.of()));
-        });
+    remote.forEach((name, address) -> {
+      Service service = Service.named(name);
+      int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+      boolean fixed =
+          service.kind() == ServiceKind.KAFKA || (service.kind() == ServiceKind.CASSANDRA && ring);
+      ports.put(
+          service,
+          fixed ? allocateRemote(service, port) : allocateFree(service.host(), port, Set.of()));
+    });
     return new ServiceEndpoints(ports, own.internalPorts());
   }
 

@@ -55,12 +55,11 @@ public final class PortGuard implements AutoCloseable {
     Set<InetSocketAddress> ports = new HashSet<>();
     endpoints
         .clientPorts()
-        .forEach(
-            (service, port) -> {
-              if (isGuarded(service, joined)) {
-                ports.add(new InetSocketAddress(service.host(), port));
-              }
-            });
+        .forEach((service, port) -> {
+          if (isGuarded(service, joined)) {
+            ports.add(new InetSocketAddress(service.host(), port));
+          }
+        });
     endpoints
         .internalPorts()
         .forEach((service, port) -> ports.add(new InetSocketAddress(service.host(), port)));
@@ -87,12 +86,11 @@ public final class PortGuard implements AutoCloseable {
     waiting.clear();
     waiting.addAll(ports);
     waiting.removeAll(guarded.keySet());
-    guarded.forEach(
-        (port, socket) -> {
-          if (!ports.contains(port)) {
-            close(socket);
-          }
-        });
+    guarded.forEach((port, socket) -> {
+      if (!ports.contains(port)) {
+        close(socket);
+      }
+    });
     guarded.keySet().retainAll(ports);
     retry();
   }

@@ -29,7 +29,7 @@ public final class ChildProcess implements ServiceProcess {
             .builder()
             .redirectOutput(ProcessBuilder.Redirect.appendTo(launchSpec.log().toFile()))
             .start();
-    var unused = process.onExit().thenAccept(ChildProcess::closeInput);
+    var _ = process.onExit().thenAccept(ChildProcess::closeInput);
     return new ChildProcess(process);
   }
 

@@ -64,7 +64,7 @@ public interface ReadinessCheck {
   private static ReadinessCheck ofGateway(int port, String fingerprint, ServiceLogin login) {
     return () -> {
       try {
-        var unused = new GatewayClient("127.0.0.1", port, fingerprint).ping(login.password());
+        var _ = new GatewayClient("127.0.0.1", port, fingerprint).ping(login.password());
         return true;
       } catch (IOException | LocalClusterException e) {
         LoggerFactory.getLogger(ReadinessCheck.class)

@@ -123,7 +123,7 @@ public final class DataMove {
   }
 
   private void build(Installation installation) throws IOException, InterruptedException {
-    var unused = copy.prepare(DataLayoutFingerprint.of(to), Clock.systemUTC());
+    var _ = copy.prepare(DataLayoutFingerprint.of(to), Clock.systemUTC());
     copy.takeClusterIdOf(source);
     ClusterCertificate.copySharing(source, copy);
     boolean toCluster = to.isCluster();
@@ -164,7 +164,7 @@ public final class DataMove {
     try (BufferedReader lines = process.inputReader(UTF_8);
         Writer log = Files.newBufferedWriter(launchSpec.log())) {
       new StartedProcessesFile(embedded.startedProcessesFile()).started("move", process.pid());
-      var unused = cancelled.thenRun(process.toHandle()::destroyForcibly);
+      var _ = cancelled.thenRun(process.toHandle()::destroyForcibly);
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         readOutput(line);
         log.append(line).append('\n').flush();

@@ -34,7 +34,7 @@ public record ExtraWorkers(LocalCluster cluster, ExtraWorkerPlan plan, MasterQue
     if (plan.mostWorkers() > Math.max(1, config.topology().workers())) {
       ExtraWorkers extra =
           new ExtraWorkers(cluster, plan, new MasterQuery(config.home().token().bearer()));
-      var unused =
+      var _ =
           Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "extra-workers"))
               .scheduleWithFixedDelay(extra::tick, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }

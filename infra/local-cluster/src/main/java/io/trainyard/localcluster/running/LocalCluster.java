@@ -160,7 +160,7 @@ public final class LocalCluster implements AutoCloseable {
   public static void checkPorts(TrainyardHome home, Topology topology, RequestedPorts ports)
       throws IOException {
     try (PortReservations trial = PortReservations.ofThisMachine()) {
-      var unused = allocate(trial, LocalClusterFolder.of(home, topology), topology, ports);
+      var _ = allocate(trial, LocalClusterFolder.of(home, topology), topology, ports);
     }
   }
 

@@ -155,10 +155,9 @@ public final class LocalWorkers {
         workers.stream()
             .filter(service -> service.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new LocalClusterException(
-                        "This local cluster has no such worker; it has " + names(workers) + "."));
+            .orElseThrow(() ->
+                new LocalClusterException(
+                    "This local cluster has no such worker; it has " + names(workers) + "."));
     boolean embedded = config.topology().isEmbedded();
     if (workers.size() == 1 && !embedded) {
       throw new LocalClusterException(

@@ -42,7 +42,7 @@ public final class OnDemandWorker {
             config.folder().expectedWorkFile(),
             Clock.systemUTC(),
             atOnce);
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "on-demand-worker"))
             .scheduleWithFixedDelay(
                 () -> tick(cluster, demand), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);

@@ -50,12 +50,11 @@ final class ServiceReporter {
 
   /** Reports until the thread is shut down. */
   void follow(SupervisorThread supervisor, ScheduledExecutorService thread) {
-    supervisor.onChange(
-        () -> {
-          List<ServiceStatus> services = supervisor.snapshot().services();
-          thread.execute(() -> noteOutages(services));
-        });
-    var unused =
+    supervisor.onChange(() -> {
+      List<ServiceStatus> services = supervisor.snapshot().services();
+      thread.execute(() -> noteOutages(services));
+    });
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> measure(supervisor.snapshot().services()),
             INTERVAL_SECONDS,
@@ -67,13 +66,12 @@ final class ServiceReporter {
     List<Outage> before = List.copyOf(outages);
     Map<String, ServiceStatus> byName =
         services.stream().collect(Collectors.toMap(ServiceStatus::name, service -> service));
-    outages.replaceAll(
-        outage -> {
-          ServiceStatus now = byName.get(outage.service());
-          return outage.back() == null && (now == null || now.isUp())
-              ? new Outage(outage.service(), outage.ended(), clock.instant())
-              : outage;
-        });
+    outages.replaceAll(outage -> {
+      ServiceStatus now = byName.get(outage.service());
+      return outage.back() == null && (now == null || now.isUp())
+          ? new Outage(outage.service(), outage.ended(), clock.instant())
+          : outage;
+    });
     services.stream()
         .filter(
             service -> service.state() == ServiceStatus.State.RESTARTING && !isOut(service.name()))

@@ -104,7 +104,7 @@ final class WorkerExitReporter implements ChildProcessListener {
     if (service.kind() == ServiceKind.WORKER) {
       for (String master : endpoints.addresses(ServiceKind.MASTER)) {
         // There is no retry: without the report, the master notices the missing heartbeats.
-        var unused = send(master, service, new WorkerExit(pid, null));
+        var _ = send(master, service, new WorkerExit(pid, null));
       }
     }
     try {
@@ -144,17 +144,16 @@ final class WorkerExitReporter implements ChildProcessListener {
 
   /** Retries, because only this report tells the master that the worker was removed on purpose. */
   private void reportUntilAccepted(String master, Service worker, WorkerExit exit, Duration delay) {
-    var unused =
+    var _ =
         send(master, worker, exit)
-            .thenAccept(
-                accepted -> {
-                  if (!accepted && delay.compareTo(LONGEST_RETRY_DELAY) <= 0) {
-                    timer
-                        .apply(delay)
-                        .execute(
-                            () -> reportUntilAccepted(master, worker, exit, delay.multipliedBy(2)));
-                  }
-                });
+            .thenAccept(accepted -> {
+              if (!accepted && delay.compareTo(LONGEST_RETRY_DELAY) <= 0) {
+                timer
+                    .apply(delay)
+                    .execute(
+                        () -> reportUntilAccepted(master, worker, exit, delay.multipliedBy(2)));
+              }
+            });
   }
 
   /** Sends asynchronously. The future tells whether the master accepted the report. */

@@ -147,7 +147,7 @@ final class Gateway {
     Relay.close(master);
     HttpHead.refuse(socket, problem);
     // Closing with an unread body would reset the connection before the client has the answer.
-    var unused = timer.schedule(() -> Relay.abort(socket), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = timer.schedule(() -> Relay.abort(socket), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
     socket.shutdownOutput();
     socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     return null;
@@ -242,7 +242,7 @@ final class Gateway {
 
   private Membership join(GatewayRequest request, Socket socket) throws IOException {
     // This is checked first, so that strangers learn nothing and a wrong token is named as such.
-    var unused = members.invitedPerson(request.secret());
+    var _ = members.invitedPerson(request.secret());
     requireSameVersion(request);
     String name = request.name();
     if (name == null || !ComputerName.isValid(name)) {

@@ -169,7 +169,7 @@ public record GatewayAddress(List<String> hosts, int port) {
   private static boolean hasAnswered(Future<GatewayClient> probe, long patienceNanos)
       throws InterruptedException {
     try {
-      var unused = probe.get(patienceNanos, TimeUnit.NANOSECONDS);
+      var _ = probe.get(patienceNanos, TimeUnit.NANOSECONDS);
       return true;
     } catch (ExecutionException | TimeoutException e) {
       return false;

@@ -84,7 +84,7 @@ public final class GatewayClient {
   }
 
   public void revoke(String proof, String invitationId) throws IOException {
-    var unused = send(Action.REVOKE, proof, invitationId);
+    var _ = send(Action.REVOKE, proof, invitationId);
   }
 
   public List<JoinedComputer> computers(String proof) throws IOException {
@@ -92,7 +92,7 @@ public final class GatewayClient {
   }
 
   public void remove(String proof, String computer) throws IOException {
-    var unused = send(Action.REMOVE, proof, computer);
+    var _ = send(Action.REMOVE, proof, computer);
   }
 
   /** Returns whose token this is; throws the master's refusal as a {@code TrainyardException}. */
@@ -124,22 +124,21 @@ public final class GatewayClient {
   /** Keeps a link alive. Returns the address of this computer from which it has got through. */
   InetAddress ping(String secret, String link) throws IOException {
     byte[] request = MessageLine.of(GatewayRequest.of(Action.PING, secret, null, link));
-    return exchange(
-        socket -> {
-          var unused = send(socket, request);
-          return socket.getLocalAddress();
-        });
+    return exchange(socket -> {
+      var _ = send(socket, request);
+      return socket.getLocalAddress();
+    });
   }
 
   public void leave(String secret) throws IOException {
-    var unused = send(Action.LEAVE, secret, null);
+    var _ = send(Action.LEAVE, secret, null);
   }
 
   Socket connect(String secret, String service, String link) throws IOException {
     byte[] request = MessageLine.of(GatewayRequest.of(Action.CONNECT, secret, service, link));
     Socket socket = open();
     try {
-      var unused = send(socket, request);
+      var _ = send(socket, request);
       socket.setSoTimeout(0);
       return socket;
     } catch (IOException | GatewayRefusal e) {
@@ -163,12 +162,11 @@ public final class GatewayClient {
     }
     // The request is built before the gateway's time limit starts, because that loads many classes.
     byte[] request = MessageLine.of(message);
-    return exchange(
-        socket -> {
-          // The gateway may have to wait for a busy master, and a second JOIN needs another place.
-          socket.setSoTimeout(message.action() == Action.PING ? TIMEOUT_MILLIS : 35_000);
-          return send(socket, request);
-        });
+    return exchange(socket -> {
+      // The gateway may have to wait for a busy master, and a second JOIN needs another place.
+      socket.setSoTimeout(message.action() == Action.PING ? TIMEOUT_MILLIS : 35_000);
+      return send(socket, request);
+    });
   }
 
   private <T> T exchange(Call<Socket, T> exchange) throws IOException {

@@ -49,7 +49,7 @@ public final class GatewayMain {
     Runnable closeSilent = admissions.connections()::closeSilent;
     for (Runnable check :
         List.of(closeSilent, admissions::followMaster, admissions::removeNeverArrived)) {
-      var unused = checks.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
+      var _ = checks.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
     }
     new Gateway(admissions, listen(config), Executors.newCachedThreadPool(), checks).run();
   }

@@ -72,7 +72,7 @@ record GatewayMaster(GatewayConfig config) {
   /** Succeeds also if the token is already gone. */
   void revoke(String id) throws IOException {
     try {
-      var unused = call("DELETE " + Route.TOKEN_REVOKE.with(id), "");
+      var _ = call("DELETE " + Route.TOKEN_REVOKE.with(id), "");
     } catch (TrainyardException e) {
       if (e.code() != ErrorCode.TOKEN_NOT_FOUND) {
         throw new IOException("the master has not revoked a token", e);
@@ -86,7 +86,7 @@ record GatewayMaster(GatewayConfig config) {
     for (WorkerView worker :
         Json.read(call("GET " + Route.WORKERS.path(), ""), WorkerList.class).workers()) {
       if (worker.computer() != null && worker.computer().name().equals(computer)) {
-        var unused = call("POST " + Route.WORKER_EXITED.with(worker.workerId()), exit);
+        var _ = call("POST " + Route.WORKER_EXITED.with(worker.workerId()), exit);
       }
     }
   }

@@ -33,7 +33,7 @@ public record JoinedCluster(
     return moved.call(
         fingerprint,
         client -> {
-          var unused = client.ping(membership.secret());
+          var _ = client.ping(membership.secret());
           return new JoinedCluster(
               client.host(), moved.port(), fingerprint, membership, moved.hosts());
         });

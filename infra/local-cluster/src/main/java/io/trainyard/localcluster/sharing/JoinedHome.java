@@ -48,7 +48,7 @@ public record JoinedHome(TrainyardHome own) {
       linkSharedFolders(root);
     }
     LocalClusterFolder folder = folder();
-    var unused = folder.prepare(DataLayoutFingerprint.of(Topology.joined(1)), Clock.systemUTC());
+    var _ = folder.prepare(DataLayoutFingerprint.of(Topology.joined(1)), Clock.systemUTC());
     Membership membership = cluster.membership();
     PrivateFile.write(folder.root().resolve("kafka-cluster-id"), membership.clusterId());
     PrivateFile.write(folder.root().resolve("service-password"), membership.servicePassword());

@@ -46,15 +46,14 @@ public final class TunnelMain {
     }
     // There are two threads, because a ping blocks for seconds while the network is down.
     ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);
-    var unused =
-        timer.scheduleWithFixedDelay(tunnel::closeIfSilent, 0, CHECK_SECONDS, TimeUnit.SECONDS);
+    var _ = timer.scheduleWithFixedDelay(tunnel::closeIfSilent, 0, CHECK_SECONDS, TimeUnit.SECONDS);
     pingFromNowOn(tunnel, timer);
   }
 
   private static void pingFromNowOn(Tunnel tunnel, ScheduledExecutorService timer) {
     try {
       long pause = tunnel.ping().toMillis();
-      var unused = timer.schedule(() -> pingFromNowOn(tunnel, timer), pause, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(() -> pingFromNowOn(tunnel, timer), pause, TimeUnit.MILLISECONDS);
     } catch (RuntimeException e) {
       LOG.atError().setCause(e).log("the tunnel ends");
       end();

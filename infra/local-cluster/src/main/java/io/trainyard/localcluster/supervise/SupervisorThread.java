@@ -96,7 +96,7 @@ public final class SupervisorThread implements AutoCloseable {
   public void start() {
     thread.execute(supervisor::start);
     // The future is not needed, because a tick logs its own failures.
-    var unused = thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Calls the listener after each change from now on, on the supervisor's thread. */

@@ -25,12 +25,11 @@ public final class WideArguments {
   static String closeFolders(String line) {
     return QUOTED_FOLDER
         .matcher(line)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    new File(found.group(1)).isDirectory()
-                        ? '"' + found.group(1) + "\\\\\""
-                        : found.group()));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                new File(found.group(1)).isDirectory()
+                    ? '"' + found.group(1) + "\\\\\""
+                    : found.group()));
   }
 
   static String[] after(String main, List<String> line, String[] given) {

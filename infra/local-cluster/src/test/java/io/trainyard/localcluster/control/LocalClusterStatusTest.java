@@ -51,9 +51,8 @@ class LocalClusterStatusTest {
   void workersBeyondTheRegularOnesAreExtraUntilTheyStop(ServiceStatus.State third, long extra) {
     List<ServiceStatus> workers =
         Stream.of(ServiceStatus.State.UP, ServiceStatus.State.UP, third)
-            .map(
-                state ->
-                    new ServiceStatus("worker", ServiceKind.WORKER, 7L, "", state, null, 0, null))
+            .map(state ->
+                new ServiceStatus("worker", ServiceKind.WORKER, 7L, "", state, null, 0, null))
             .toList();
     LocalClusterStatus status =
         new LocalClusterStatus(

@@ -108,14 +108,13 @@ class StatusWatchTest {
   }
 
   private CompletableFuture<Optional<LocalClusterStatus>> later() {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return watch.next(LONG);
-          } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return watch.next(LONG);
+      } catch (IOException e) {
+        throw new java.io.UncheckedIOException(e);
+      }
+    });
   }
 
   private void change(LocalClusterPhase to) {

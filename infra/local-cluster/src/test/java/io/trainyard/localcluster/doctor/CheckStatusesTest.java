@@ -27,13 +27,11 @@ class CheckStatusesTest {
   @TempDir Path folder;
 
   @Test
-  void namesTheJavaOfTheServicesAndFailsForAMissingJavaExecutable() {
+  void namesTheJavaOfCassandraAndFailsForAMissingJavaExecutable() {
     Path program = Path.of(System.getProperty("java.home"), "bin", "java");
 
-    assertThat(java("17.0.2+8", program, program))
-        .isEqualTo(DoctorFinding.ok("Java", "Java 17.0.2 from Someone, " + program));
-    assertThat(java("25", program, Path.of("/jdk-17/bin/java")).found())
-        .isEqualTo("Java 25 from Someone, " + program + "; the services use /jdk-17/bin/java");
+    assertThat(java("25.0.2+8", program, Path.of("/jdk-17/bin/java")).found())
+        .isEqualTo("Java 25.0.2 from Someone, " + program + "; Cassandra uses /jdk-17/bin/java");
     assertThat(java("25", program, null))
         .isEqualTo(
             DoctorFinding.ok(
@@ -41,7 +39,7 @@ class CheckStatusesTest {
                 "Java 25 from Someone, "
                     + program
                     + "; a local cluster downloads Java 17 for Cassandra"));
-    assertThat(java("17", folder.resolve("java"), program).status()).isEqualTo(CheckStatus.FAILS);
+    assertThat(java("25", folder.resolve("java"), program).status()).isEqualTo(CheckStatus.FAILS);
   }
 
   @Test

@@ -145,11 +145,10 @@ class JavaDownloadTest {
   }
 
   private Path folder() {
-    return root.resolve(ServiceJava.DOWNLOADS);
+    return root.resolve(CassandraJava.DOWNLOADS);
   }
 
   private Optional<JavaInstallation> found() {
-    return new ServiceJava(new JavaInstallation(Path.of("java"), "25"), Map.of(), root, root)
-        .find();
+    return new CassandraJava(root, Map.of(), root, root).find();
   }
 }

@@ -35,7 +35,7 @@ class BuildScriptsTest {
 
   @Test
   void onMacOsTheJdkIsNotTheFolderOfTheStub() throws Exception {
-    Path jdk = jdk("Library/temurin-21.jdk/Contents/Home", "21.0.4");
+    Path jdk = jdk("Library/temurin-25.jdk/Contents/Home", "25.0.4");
     script("usr/bin/javac", "exit 1");
     script("usr/bin/uname", "echo Darwin");
     script("usr/bin/java_home", "[ \"$*\" = '-v 17+' ] && echo '" + jdk + "'");
@@ -48,7 +48,7 @@ class BuildScriptsTest {
   void anOldJavaHomeGivesWayToTheJdkOfAVersionManager() throws Exception {
     Path jdk = jdk("managed/25", "25");
     script("usr/bin/javac", "echo '    java.home = " + jdk + "' >&2");
-    environment.put("JAVA_HOME", jdk("old", "11.0.2").toString());
+    environment.put("JAVA_HOME", jdk("old", "21.0.2").toString());
 
     assertThat(run(". .mvn/jdk.sh; find_jdk")).isEqualTo(jdk.toString());
   }

@@ -27,7 +27,7 @@ class ChildLocaleTest {
   @Test
   void servicesRunInEnglishBecauseKafkaFailsInTurkish() {
     assertThat(
-            new JavaCommandLine(folder, folder).run(new ClassPath(folder, List.of("lib")), "Main"))
+            JavaCommandLine.of(folder, folder).run(new ClassPath(folder, List.of("lib")), "Main"))
         .contains("-Duser.language=en", "-Duser.country=US");
   }
 

@@ -22,7 +22,7 @@ record StartScript(Path folder, String javaCommand) {
     Path java = Files.createDirectories(folder.resolve("bin")).resolve("java");
     Files.writeString(java, "#!/bin/sh\n" + javaCommand + "\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
-    Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+    Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
 
     List<String> command =
         new ArrayList<>(List.of("env", "-i", "PATH=/usr/bin:/bin", "TRAINYARD_JAVA=" + java));

@@ -28,11 +28,10 @@ class MoveCommitTest extends HomeFixture {
   static Stream<Arguments> crashes() {
     return IntStream.rangeClosed(0, STEPS)
         .boxed()
-        .flatMap(
-            done ->
-                Stream.of(
-                    Arguments.of(done, Topology.embedded(), Topology.standard()),
-                    Arguments.of(done, Topology.full(), Topology.embedded())));
+        .flatMap(done ->
+            Stream.of(
+                Arguments.of(done, Topology.embedded(), Topology.standard()),
+                Arguments.of(done, Topology.full(), Topology.embedded())));
   }
 
   @ParameterizedTest

@@ -41,7 +41,7 @@ class CleanUpTest {
       LockFile lock = LockFile.tryAcquire(Path.of(args[0])).orElseThrow();
       try (lock) {
         System.out.println("locked");
-        var unused = System.in.read();
+        var _ = System.in.read();
       }
     }
   }

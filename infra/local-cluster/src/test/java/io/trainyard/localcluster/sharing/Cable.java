@@ -17,20 +17,20 @@ final class Cable implements AutoCloseable {
 
   Cable(String host, int port, int gatewayPort, ExecutorService threads) throws IOException {
     front = new ServerSocket(port, 128, InetAddress.getByName(host));
-    var unused = threads.submit(() -> accept(gatewayPort, threads));
+    var _ = threads.submit(() -> accept(gatewayPort, threads));
   }
 
   private boolean accept(int gatewayPort, ExecutorService threads) throws IOException {
     while (!front.isClosed()) {
       Socket socket = front.accept();
       accepted.add(socket);
-      var unused = threads.submit(() -> pass(socket, gatewayPort, threads));
+      var _ = threads.submit(() -> pass(socket, gatewayPort, threads));
     }
     return true;
   }
 
   private boolean pass(Socket socket, int gatewayPort, ExecutorService threads) throws Exception {
-    var unused = passage.get();
+    var _ = passage.get();
     Relay.run(
         socket,
         new Socket(InetAddress.getLoopbackAddress(), gatewayPort),

@@ -105,10 +105,10 @@ class ClusterMembersTest {
     Files.writeString(
         folder.resolve("shared.json"),
         """
-      {"invitations": [{"secretHash": "ungWv48Bz-pBQUDeXa4iIw", "until": "2030-01-01T00:00:00Z"}],
-       "computers": [
-         {"name": "laptop", "secretHash": "ungWv48Bz-pBQUDeXa4iIw", "joined": "1970-01-01T00:00:00Z"}]}
-      """);
+        {"invitations": [{"secretHash": "ungWv48Bz-pBQUDeXa4iIw", "until": "2030-01-01T00:00:00Z"}],
+         "computers": [
+           {"name": "laptop", "secretHash": "ungWv48Bz-pBQUDeXa4iIw", "joined": "1970-01-01T00:00:00Z"}]}
+        """);
 
     ClusterMembers recorded = new ClusterMembers(folder.resolve("shared.json"), clock);
 
@@ -131,7 +131,7 @@ class ClusterMembersTest {
   @Test
   void countsThePlacesAcrossARestartAndAfterAComputerHasLeft() throws IOException {
     String invitation = cluster.invite(null, new InvitationLimits(3, 90));
-    var unused = cluster.join(invitation, "gone", null, null);
+    var _ = cluster.join(invitation, "gone", null, null);
     cluster.arrived("gone");
     cluster.arrived("gone");
     cluster.remove(List.of(), cluster.content().computers());
@@ -154,7 +154,7 @@ class ClusterMembersTest {
     String expired = cluster.invite(null, two);
     String revoked = cluster.invite(null, two);
     for (String name : List.of("one", "two")) {
-      var unused = cluster.join(full, name, null, null);
+      var _ = cluster.join(full, name, null, null);
       cluster.arrived(name);
     }
     cluster.revoke(idOf(revoked));
@@ -195,7 +195,7 @@ class ClusterMembersTest {
     cluster.arrived(admissions.join(invitation, "second").computer());
     assertThat(cluster.computer(failed)).contains("failed");
     assertThat(cluster.invitations()).extracting(OpenInvitation::placesLeft).containsExactly(1L);
-    var unused = admissions.join(invitation, "third");
+    var _ = admissions.join(invitation, "third");
 
     assertThat(cluster.computers())
         .extracting(JoinedComputer::name)
@@ -210,7 +210,7 @@ class ClusterMembersTest {
     String room = cluster.invite(null, new InvitationLimits(5, 60));
     String revoked = cluster.invite(null, DEFAULT);
     cluster.arrived(admissions.join(room, "connected").computer());
-    var unused = admissions.join(room, "absent");
+    var _ = admissions.join(room, "absent");
     unused = admissions.join(revoked, "unwanted");
     unused = admissions.join(cluster.invite(null, new InvitationLimits(1, 60)), "single");
     cluster.revoke(idOf(revoked));
@@ -233,15 +233,15 @@ class ClusterMembersTest {
     Files.writeString(
         folder.resolve("shared.json"),
         """
-      {"invitations": [{"secretHash": "ungWv48Bz-pBQUDeXa4iIw", "until": "2030-01-01T00:00:00Z",
-         "person": "alice"}], "computers": []}
-      """);
+        {"invitations": [{"secretHash": "ungWv48Bz-pBQUDeXa4iIw", "until": "2030-01-01T00:00:00Z",
+           "person": "alice"}], "computers": []}
+        """);
     ClusterMembers recorded = new ClusterMembers(folder.resolve("shared.json"), clock);
     assertThat(recorded.invitations())
         .containsExactly(
             new OpenInvitation(idOf("abc"), "alice", 1, 1, Instant.parse("2030-01-01T00:00:00Z")));
 
-    var unused = recorded.join("abc", "laptop", "alice", "1");
+    var _ = recorded.join("abc", "laptop", "alice", "1");
 
     assertThatThrownBy(() -> recorded.join("abc", "desk", "alice", "2"))
         .hasMessageStartingWith("The token is wrong, used");

@@ -84,10 +84,9 @@ class GatewayPeopleTest extends RunningGateway {
                 ""))
         .isNotEmpty();
 
-    assertThatThrownBy(
-            () ->
-                HttpHead.exchange(
-                    socket, "GET " + Route.PEOPLE.path(), "Authorization: Bearer token", ""))
+    assertThatThrownBy(() ->
+            HttpHead.exchange(
+                socket, "GET " + Route.PEOPLE.path(), "Authorization: Bearer token", ""))
         .isInstanceOfSatisfying(
             TrainyardException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAUTHORIZED));
   }
@@ -114,7 +113,7 @@ class GatewayPeopleTest extends RunningGateway {
   void slowStrangersAreCappedAndGiveWayAfterTheirTime() throws Exception {
     String token = invite("alice", false);
     for (int i = 0; i < Gateway.MAX_STRANGERS; i++) {
-      var unused = send("GET / HTTP/1.1\r\nX-Slow: ");
+      var _ = send("GET / HTTP/1.1\r\nX-Slow: ");
     }
     Future<Socket> waiting = threads.submit(() -> stream(token));
     await().until(() -> sockets.size() > Gateway.MAX_STRANGERS);
@@ -145,7 +144,7 @@ class GatewayPeopleTest extends RunningGateway {
   void onePersonCannotTakeAllConnections() throws IOException {
     String token = invite("alice", false);
     for (int i = 0; i < Gateway.MAX_CONNECTIONS_OF_A_PERSON; i++) {
-      var unused = stream(token);
+      var _ = stream(token);
     }
 
     assertThat(rest(send(post(token, "")))).startsWith("HTTP/1.1 429");
@@ -195,7 +194,7 @@ class GatewayPeopleTest extends RunningGateway {
   @Test
   void aRevokedTokenDoesNotReopenTheInvitationOfAComputerThatNeverConnected() throws IOException {
     String invitation = invite("alice", true);
-    var unused = admissions.join(invitation, "laptop");
+    var _ = admissions.join(invitation, "laptop");
     admissions.master().revoke(requireNonNull(cluster.content().computers().get(0).tokenId()));
 
     admissions.followMaster();

@@ -106,7 +106,7 @@ class GatewayRoomTest extends RunningGateway {
     for (int room = 0; room < 4; room++) {
       String invitation = cluster.invite(null, new InvitationLimits(50, 60));
       for (int place = 0; place < 50; place++) {
-        var unused = cluster.join(invitation, name + room + place, null, null);
+        var _ = cluster.join(invitation, name + room + place, null, null);
       }
     }
 

@@ -21,18 +21,17 @@ class GatewayTest extends RunningGateway {
   void aRequestIsRepeatedIfItsFirstConnectionIsReset() throws Exception {
     String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null, null);
     try (ServerSocket front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      var unused =
-          threads.submit(
-              () -> {
-                Relay.abort(front.accept());
-                Relay.run(
-                    front.accept(),
-                    new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()),
-                    threads,
-                    () -> {},
-                    () -> {});
-                return true;
-              });
+      var _ =
+          threads.submit(() -> {
+            Relay.abort(front.accept());
+            Relay.run(
+                front.accept(),
+                new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()),
+                threads,
+                () -> {},
+                () -> {});
+            return true;
+          });
 
       assertThat(new GatewayClient("127.0.0.1", front.getLocalPort(), fingerprint).ping(secret))
           .containsKey("redis");
@@ -142,7 +141,7 @@ class GatewayTest extends RunningGateway {
       assertThat(services).containsKey("redis");
       assertThat(echoes(former)).isTrue();
 
-      var unused = client().ping(secret, "current");
+      var _ = client().ping(secret, "current");
 
       assertThat(isOver(former)).isTrue();
       assertThat(echoes(current)).isTrue();

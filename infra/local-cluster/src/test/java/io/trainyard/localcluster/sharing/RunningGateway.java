@@ -94,14 +94,13 @@ abstract class RunningGateway {
     cluster = new ClusterMembers(shared, Clock.systemUTC());
     admissions = new Admissions(new GatewayMaster(config), cluster, connections);
     Gateway gateway = new Gateway(admissions, server, threads, timer);
-    threads.execute(
-        () -> {
-          try {
-            gateway.run();
-          } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        gateway.run();
+      } catch (IOException e) {
+        throw new java.io.UncheckedIOException(e);
+      }
+    });
   }
 
   @AfterEach

@@ -36,18 +36,17 @@ class TunnelTest extends RunningGateway {
 
   @Test
   void forwardsAllBytesOfAMember() throws Exception {
-    var unused = tunnelTo(server.getLocalPort(), FIRST);
+    var _ = tunnelTo(server.getLocalPort(), FIRST);
     byte[] sent = new byte[3_000_000];
     new Random(1).nextBytes(sent);
 
     try (Socket socket = connect()) {
       var sending =
-          threads.submit(
-              () -> {
-                socket.getOutputStream().write(sent);
-                socket.shutdownOutput();
-                return true;
-              });
+          threads.submit(() -> {
+            socket.getOutputStream().write(sent);
+            socket.shutdownOutput();
+            return true;
+          });
       // Without the bytes in the message of a failure.
       assertThat(Arrays.equals(socket.getInputStream().readAllBytes(), sent)).isTrue();
       assertThat(sending.get()).isTrue();
@@ -84,7 +83,7 @@ class TunnelTest extends RunningGateway {
       }
       assertThat(cable.connections()).isEqualTo(before);
 
-      var unused = tunnel.ping();
+      var _ = tunnel.ping();
       try (Socket socket = connect()) {
         assertThat(echoes(socket)).isTrue();
       }
@@ -94,7 +93,7 @@ class TunnelTest extends RunningGateway {
   @Test
   void manyClientsTakeTurnsWithTheirHandshakes() throws IOException {
     try (Cable cable = cable(FIRST, 0)) {
-      var unused = tunnelTo(cable.port(), FIRST);
+      var _ = tunnelTo(cable.port(), FIRST);
       int limit = cable.connections() + TunnelLink.MAX_HANDSHAKES;
       cable.hold();
 
@@ -123,7 +122,7 @@ class TunnelTest extends RunningGateway {
       first.release();
       second.hold();
       fallSilent(tunnel);
-      var unused = tunnel.ping();
+      var _ = tunnel.ping();
 
       assertClientTakes(first);
     }
@@ -164,13 +163,12 @@ class TunnelTest extends RunningGateway {
   /** Until the threads are interrupted at the end of the test. */
   private void keepAllCoresBusy() {
     for (int core = 0; core < Runtime.getRuntime().availableProcessors(); core++) {
-      threads.execute(
-          () -> {
-            Random random = new Random(1);
-            while (!Thread.currentThread().isInterrupted()) {
-              random.nextBytes(new byte[1024]);
-            }
-          });
+      threads.execute(() -> {
+        Random random = new Random(1);
+        while (!Thread.currentThread().isInterrupted()) {
+          random.nextBytes(new byte[1024]);
+        }
+      });
     }
   }
 

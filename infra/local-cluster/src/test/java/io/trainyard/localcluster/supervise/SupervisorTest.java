@@ -44,9 +44,8 @@ class SupervisorTest extends SupervisorFixture {
     supervisor.stopAfter(CompletableFuture.completedFuture(null));
     Service third = new Service(ServiceKind.WORKER, 3);
 
-    assertThatThrownBy(
-            () ->
-                supervisor.add(supervised(third), new ServiceEndpoints(Map.of(third, 7), Map.of())))
+    assertThatThrownBy(() ->
+            supervisor.add(supervised(third), new ServiceEndpoints(Map.of(third, 7), Map.of())))
         .isInstanceOf(LocalClusterException.class);
   }
 

@@ -37,9 +37,11 @@ public record ChartBenchReport(
     RunsTable table) {
   private static final String MAIN = "io.trainyard.tools.window.ChartBench";
   private static final List<String> JVM =
-      Stream.concat(
-              Stream.of("-Xmx2g", "-XX:+UseSerialGC", DesktopCommand.COMPILER),
-              DesktopCommand.HEADLESS_DISPLAY.stream())
+      Stream.of(
+              List.of("-Xmx2g", "-XX:+UseSerialGC", DesktopCommand.COMPILER),
+              CurrentJava.FLAGS,
+              DesktopCommand.HEADLESS_DISPLAY)
+          .flatMap(List::stream)
           .toList();
 
   public ChartBenchReport {

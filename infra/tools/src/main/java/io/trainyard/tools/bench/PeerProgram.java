@@ -61,7 +61,7 @@ record PeerProgram(String python, Path script, Path log) {
       return run(List.of("peak", "--cores=" + cores), MatrixPeak.class);
     } catch (IOException e) {
       throw new LocalClusterException(
-          "PyTorch does not run with %s (%s): set %s to a Python 3.10 or later that has the package torch."
+          "PyTorch does not run with %s (%s): set %s to a Python 3.14 or later that has the package torch."
               .formatted(python, e.getMessage(), PYTHON_VARIABLE),
           e);
     }

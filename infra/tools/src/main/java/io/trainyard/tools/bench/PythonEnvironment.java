@@ -34,7 +34,7 @@ record PythonEnvironment(Path folder, Path requirements, String basePython) {
       return python.toString();
     } catch (IOException e) {
       throw new LocalClusterException(
-          "PyTorch could not be installed (%s): install Python 3.10 or later with its module venv, or set %s to a Python that has the package torch."
+          "PyTorch could not be installed (%s): install Python 3.14 or later with its module venv, or set %s to a Python that has the package torch."
               .formatted(e.getMessage(), PeerProgram.PYTHON_VARIABLE),
           e);
     }

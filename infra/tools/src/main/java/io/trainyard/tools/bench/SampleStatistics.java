@@ -20,7 +20,7 @@ record SampleStatistics(List<Double> values) {
   }
 
   double max() {
-    return values.get(values.size() - 1);
+    return values.getLast();
   }
 
   /** The middle value, or the mean of the two middle values. */

@@ -50,7 +50,7 @@ final class ServingBenchmark {
   }
 
   ServingReport run() throws IOException, InterruptedException {
-    var unused = session.describeCluster();
+    var _ = session.describeCluster();
     Optional<String> kept =
         client.models().list().models().stream()
             .filter(model -> NAME.equals(model.runName()))
@@ -102,7 +102,7 @@ final class ServingBenchmark {
     Consumer<OrdersTable> single = table -> models.predict(run, ItemRequest.ofRow(table.row()));
     Consumer<OrdersTable> listed =
         table -> models.predictions(run, ItemsRequest.ofRows(List.of(table.row())));
-    var unused = load("warm-up", CLIENTS, single.andThen(listed));
+    var _ = load("warm-up", CLIENTS, single.andThen(listed));
     return List.of(
         load("predict", 1, single),
         load("predict", CLIENTS, single),
@@ -118,10 +118,9 @@ final class ServingBenchmark {
     try {
       List<CompletableFuture<List<Double>>> sending =
           IntStream.range(0, clients)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> send(request, new OrdersTable(i), start), threads))
+              .mapToObj(i ->
+                  CompletableFuture.supplyAsync(
+                      () -> send(request, new OrdersTable(i), start), threads))
               .toList();
       SampleStatistics millis =
           new SampleStatistics(sending.stream().flatMap(times -> times.join().stream()).toList());

@@ -96,7 +96,7 @@ final class FaultInjector {
   private CompletableFuture<Double> freeze(PlannedFault fault, ProcessIdentity process) {
     signals.freeze(process);
     CompletableFuture<Void> awake = new CompletableFuture<>();
-    var unused =
+    var _ =
         schedule.schedule(
             () -> {
               signals.thaw(process);

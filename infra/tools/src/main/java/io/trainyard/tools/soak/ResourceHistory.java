@@ -47,12 +47,11 @@ final class ResourceHistory {
       return;
     }
     ResourceSample.of(pid, minute)
-        .ifPresent(
-            sample ->
-                samples
-                    .computeIfAbsent(service.name(), name -> new TreeMap<>())
-                    .computeIfAbsent(pid, process -> new ArrayList<>())
-                    .add(sample));
+        .ifPresent(sample ->
+            samples
+                .computeIfAbsent(service.name(), name -> new TreeMap<>())
+                .computeIfAbsent(pid, process -> new ArrayList<>())
+                .add(sample));
   }
 
   /** One line for each service. */
@@ -78,6 +77,6 @@ final class ResourceHistory {
   synchronized List<DiskUse> disk() {
     return disk.size() < 3
         ? List.copyOf(disk)
-        : List.of(disk.get(0), disk.get(disk.size() / 2), disk.get(disk.size() - 1));
+        : List.of(disk.get(0), disk.get(disk.size() / 2), disk.getLast());
   }
 }

@@ -31,7 +31,7 @@ record ResourceUse(
     EarlyAndLate openFiles = EarlyAndLate.of(samples, ResourceSample::openFiles);
     return new ResourceUse(
         service,
-        samples.get(samples.size() - 1).minute() - samples.get(0).minute(),
+        samples.getLast().minute() - samples.get(0).minute(),
         total.early(),
         total.late(),
         EarlyAndLate.lateChange(memory, ResidentMemory::total),

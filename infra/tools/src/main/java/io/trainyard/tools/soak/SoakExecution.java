@@ -120,7 +120,7 @@ final class SoakExecution implements AutoCloseable {
             repeat(REMOVAL_INTERVAL, REMOVAL_INTERVAL, remover::removeDue),
             repeat(FIRST_FAULT_DELAY, plan.faultInterval(), faults::injectNext));
     CompletableFuture<Void> over = new CompletableFuture<>();
-    var unused = schedule.schedule(() -> over.complete(null), plan.minutes(), TimeUnit.MINUTES);
+    var _ = schedule.schedule(() -> over.complete(null), plan.minutes(), TimeUnit.MINUTES);
     FutureWait.await(over);
     work.forEach(task -> task.cancel(false));
     cluster.signals().thawAll();

@@ -63,11 +63,10 @@ final class SoakFinalChecks {
    */
   void run(Duration limit, Map<String, OldRunRemover.CheckedRun> deleted)
       throws InterruptedException {
-    deleted.forEach(
-        (id, run) -> {
-          runs.put(id, run.view());
-          deletedHistories.put(id, run.history());
-        });
+    deleted.forEach((id, run) -> {
+      runs.put(id, run.view());
+      deletedHistories.put(id, run.history());
+    });
     terminal.notice("No more faults. Waiting until all services are up ...");
     if (!becomesTrue(recoveryTimer::isUp, RECOVERY_TIMEOUT)) {
       violations.add(

@@ -172,7 +172,7 @@ final class SoakLoad {
     try {
       runs.metrics(run, POINTS);
       EventStream stream = client.stream(run, event -> {});
-      var unused =
+      var _ =
           schedule.schedule(
               stream::close, visitRandom.nextInt(1, MAX_VISIT_SECONDS + 1), TimeUnit.SECONDS);
       requestLog.requestAccepted("visit");

@@ -72,13 +72,12 @@ public record ChartBench(int seconds) {
     SampleLossCurves curves = new SampleLossCurves(SERIES, points / SERIES);
     Stage stage = UiThreadWait.call(Stage::new);
     MeasuredChart chart =
-        UiThreadWait.call(
-            () -> {
-              MeasuredChart made = factory.apply(curves);
-              stage.setScene(new Scene(made.node(), WIDTH, HEIGHT));
-              stage.show();
-              return made;
-            });
+        UiThreadWait.call(() -> {
+          MeasuredChart made = factory.apply(curves);
+          stage.setScene(new Scene(made.node(), WIDTH, HEIGHT));
+          stage.show();
+          return made;
+        });
     AtomicBoolean ended = new AtomicBoolean();
     ScheduledExecutorService source = Executors.newSingleThreadScheduledExecutor();
     try {
@@ -86,7 +85,7 @@ public record ChartBench(int seconds) {
       AtomicLong iteration = new AtomicLong(curves.points());
       Executor executor = chart.threadSafe() ? Runnable::run : work -> onUiThread(work, ended);
       long period = TimeUnit.SECONDS.toMicros(1) / POINTS_PER_SECOND;
-      var unused =
+      var _ =
           source.scheduleAtFixedRate(
               () -> addPoints(chart, curves, iteration.incrementAndGet(), executor),
               period,
@@ -100,12 +99,11 @@ public record ChartBench(int seconds) {
     } finally {
       source.shutdownNow();
       ended.set(true);
-      UiThreadWait.call(
-          () -> {
-            chart.close().run();
-            stage.close();
-            return stage;
-          });
+      UiThreadWait.call(() -> {
+        chart.close().run();
+        stage.close();
+        return stage;
+      });
     }
   }
 
@@ -120,11 +118,10 @@ public record ChartBench(int seconds) {
 
   /** Skips waiting points after the end: a slow chart would need minutes to draw them. */
   private static void onUiThread(Runnable work, AtomicBoolean ended) {
-    Platform.runLater(
-        () -> {
-          if (!ended.get()) {
-            work.run();
-          }
-        });
+    Platform.runLater(() -> {
+      if (!ended.get()) {
+        work.run();
+      }
+    });
   }
 }

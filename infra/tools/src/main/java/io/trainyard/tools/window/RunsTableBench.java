@@ -65,14 +65,13 @@ record RunsTableBench(int seconds) {
       UiThreadWait.pass(WARM_UP_SECONDS);
       times.count();
       UiThreadWait.pass(seconds);
-      return UiThreadWait.call(
-          () -> {
-            Frames measured = times.stop();
-            user.stop();
-            page.close();
-            stage.close();
-            return new RunsTable(RUNS, measured);
-          });
+      return UiThreadWait.call(() -> {
+        Frames measured = times.stop();
+        user.stop();
+        page.close();
+        stage.close();
+        return new RunsTable(RUNS, measured);
+      });
     }
   }
 

@@ -10,12 +10,12 @@ class CheckpointCostTest {
 
   private static String node(int count, double seconds, long bytes) {
     return """
-        # TYPE trainyard_checkpoint_saved_seconds summary
-        trainyard_checkpoint_saved_seconds_count %d
-        trainyard_checkpoint_saved_seconds_sum %s
-        trainyard_checkpoint_saved_seconds_max 0.5
-        trainyard_checkpoint_bytes_sum{node="worker-1"} %d
-        """
+    # TYPE trainyard_checkpoint_saved_seconds summary
+    trainyard_checkpoint_saved_seconds_count %d
+    trainyard_checkpoint_saved_seconds_sum %s
+    trainyard_checkpoint_saved_seconds_max 0.5
+    trainyard_checkpoint_bytes_sum{node="worker-1"} %d
+    """
         .formatted(count, seconds, bytes);
   }
 

@@ -85,6 +85,6 @@ class PythonEnvironmentTest {
 
     assertThatThrownBy(() -> environment.python(notices::add))
         .isInstanceOf(LocalClusterException.class)
-        .hasMessageContainingAll("install Python 3.10 or later", "or set TRAINYARD_PYTHON");
+        .hasMessageContainingAll("install Python 3.14 or later", "or set TRAINYARD_PYTHON");
   }
 }

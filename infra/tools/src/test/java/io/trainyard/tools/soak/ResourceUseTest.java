@@ -81,12 +81,11 @@ class ResourceUseTest {
     Assumptions.assumeTrue(Files.isReadable(Path.of("/proc/self/fd")), "/proc is available");
 
     assertThat(ResourceSample.of(ProcessHandle.current().pid(), 2))
-        .hasValueSatisfying(
-            sample -> {
-              assertThat(sample.memory().otherAnonymous()).isGreaterThan(10_000_000);
-              assertThat(sample.memory().mappedFiles()).isPositive();
-              assertThat(sample.openFiles()).isGreaterThan(3);
-            });
+        .hasValueSatisfying(sample -> {
+          assertThat(sample.memory().otherAnonymous()).isGreaterThan(10_000_000);
+          assertThat(sample.memory().mappedFiles()).isPositive();
+          assertThat(sample.openFiles()).isGreaterThan(3);
+        });
     assertThat(ResourceSample.of(Long.MAX_VALUE, 2)).isEmpty();
   }
 }

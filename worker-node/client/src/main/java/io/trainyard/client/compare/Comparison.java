@@ -42,15 +42,13 @@ public record Comparison(
   /** Returns whether a ranking uses the test items, because the estimates are of other items. */
   public boolean replacesEstimates(Ranking ranking) {
     return outcomes.stream()
-        .anyMatch(
-            run ->
-                ranking
-                    .find(run.runId())
-                    .filter(
-                        place ->
-                            run.estimate() == null
-                                || !place.estimate().equals(run.estimate().byNewestLabels()))
-                    .isPresent());
+        .anyMatch(run ->
+            ranking
+                .find(run.runId())
+                .filter(place ->
+                    run.estimate() == null
+                        || !place.estimate().equals(run.estimate().byNewestLabels()))
+                .isPresent());
   }
 
   /** Returns whether this number of runs can be compared. */
@@ -81,11 +79,8 @@ public record Comparison(
       ScriptSummary summary = run.script() == null ? ScriptSummary.NONE : run.script().summary();
       summary
           .latest()
-          .forEach(
-              (name, value) ->
-                  byName
-                      .computeIfAbsent(name, any -> new LinkedHashMap<>())
-                      .put(run.runId(), value));
+          .forEach((name, value) ->
+              byName.computeIfAbsent(name, any -> new LinkedHashMap<>()).put(run.runId(), value));
     }
     return byName;
   }

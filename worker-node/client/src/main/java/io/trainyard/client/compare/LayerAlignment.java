@@ -40,9 +40,8 @@ final class LayerAlignment {
     // Only the network of a script can end with another layer than the output.
     if (rest.values().stream().anyMatch(parts -> !parts.isEmpty())) {
       Map<String, String> last = new LinkedHashMap<>();
-      rest.forEach(
-          (id, parts) ->
-              last.put(id, parts.stream().map(Part::text).collect(Collectors.joining(", "))));
+      rest.forEach((id, parts) ->
+          last.put(id, parts.stream().map(Part::text).collect(Collectors.joining(", "))));
       places.computeIfAbsent(last, any -> new ArrayList<>()).add(after);
     }
     return places.entrySet().stream()

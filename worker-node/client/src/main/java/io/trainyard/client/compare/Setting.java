@@ -84,15 +84,13 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
 
   static List<Setting> differing(List<RunView> runs, Function<RunView, String> models) {
     return Arrays.stream(Key.values())
-        .flatMap(
-            key ->
-                switch (key) {
-                  case HYPERPARAMETER -> otherNames(runs).map(name -> named(name, runs));
-                  case MODEL ->
-                      Stream.of(new Setting(key, null, runs.stream().map(models).toList()));
-                  case DATASET -> Stream.of(new Setting(key, null, datasets(runs)));
-                  default -> Stream.of(new Setting(key, null, runs.stream().map(key::of).toList()));
-                })
+        .flatMap(key ->
+            switch (key) {
+              case HYPERPARAMETER -> otherNames(runs).map(name -> named(name, runs));
+              case MODEL -> Stream.of(new Setting(key, null, runs.stream().map(models).toList()));
+              case DATASET -> Stream.of(new Setting(key, null, datasets(runs)));
+              default -> Stream.of(new Setting(key, null, runs.stream().map(key::of).toList()));
+            })
         .filter(setting -> Set.copyOf(setting.values()).size() > 1)
         .toList();
   }
@@ -145,9 +143,8 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     }
     boolean known = runs.stream().allMatch(run -> run.datasetId() != null);
     return runs.stream()
-        .map(
-            run ->
-                run.asTraining().map(known ? Setting::dataset : TrainingWork::dataset).orElse(NONE))
+        .map(run ->
+            run.asTraining().map(known ? Setting::dataset : TrainingWork::dataset).orElse(NONE))
         .toList();
   }
 

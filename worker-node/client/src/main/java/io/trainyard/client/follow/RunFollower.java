@@ -118,7 +118,7 @@ public final class RunFollower implements AutoCloseable {
     Duration pause = limit.compareTo(TICK) < 0 ? limit : TICK;
     Optional<RunView> end = findEnd();
     while (end.isEmpty() && !isOlder(from, limit)) {
-      var unused = endSignals.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = endSignals.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
       end = findEnd();
     }
     return end;

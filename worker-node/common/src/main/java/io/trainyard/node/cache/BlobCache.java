@@ -137,15 +137,13 @@ public final class BlobCache {
       corrupt.increment();
       // The write to Redis may be skipped, and then the damaged value would stay for the next
       // reader.
-      var unused = cache.evict(id);
+      var _ = cache.evict(id);
       log.atWarn()
           .addKeyValue("chunk", id)
           .log("A chunk in Redis was damaged; it is read from Cassandra");
     }
-    return raw.map(
-        whole ->
-            new CachedBlob(
-                whole, true, bytes.get().length, CompletableFuture.completedFuture(true)));
+    return raw.map(whole ->
+        new CachedBlob(whole, true, bytes.get().length, CompletableFuture.completedFuture(true)));
   }
 
   private CachedBlob fromStore(String id, IntFunction<byte[]> arrays) {
@@ -153,11 +151,9 @@ public final class BlobCache {
     EncodedBlob blob =
         store
             .read(id)
-            .orElseThrow(
-                () ->
-                    new TrainyardException(
-                        ErrorCode.DATASET_NOT_FOUND,
-                        "Chunk %s is no longer stored.".formatted(id)));
+            .orElseThrow(() ->
+                new TrainyardException(
+                    ErrorCode.DATASET_NOT_FOUND, "Chunk %s is no longer stored.".formatted(id)));
     fromStore.record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
     Optional<ByteBuffer> raw = raw(blob, arrays);
     if (raw.isEmpty()) {

@@ -130,10 +130,9 @@ public final class DatasetCompatibility {
         .filter(known -> known != HyperparameterCatalog.MIRROR_AVERAGING)
         .filter(known -> isChosen(spec, known))
         .findFirst()
-        .ifPresent(
-            chosen -> {
-              throw unsuitable(why, chosen.key());
-            });
+        .ifPresent(chosen -> {
+          throw unsuitable(why, chosen.key());
+        });
   }
 
   /** Returns whether the run has another value than the default. */

@@ -53,10 +53,8 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
     Map<String, Object> values = GivenKeys.valuesOf(run);
     values
         .keySet()
-        .removeIf(
-            key ->
-                !given.contains(key)
-                    && !(METHOD.contains(key) && own.additional().containsKey(key)));
+        .removeIf(key ->
+            !given.contains(key) && !(METHOD.contains(key) && own.additional().containsKey(key)));
     values.remove(SEED.key());
     Integer epochs = values.remove(EPOCHS.key()) == null ? null : own.epochs();
     Integer batch = values.remove(BATCH_SIZE.key()) == null ? null : own.batchSize();
@@ -103,10 +101,9 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
   private Stream<String> unusual(TrainingSpec run, List<String> given) {
     return GivenKeys.differing(run, complete(run, given)).stream()
         .filter(key -> !(isTimed(run) && key.equals(EPOCHS.key())))
-        .filter(
-            key ->
-                run.hyperparameters().additional().containsKey(key)
-                    || !AS_OLD_AS_RECORDS.contains(key));
+        .filter(key ->
+            run.hyperparameters().additional().containsKey(key)
+                || !AS_OLD_AS_RECORDS.contains(key));
   }
 
   private static boolean isTimed(TrainingSpec run) {

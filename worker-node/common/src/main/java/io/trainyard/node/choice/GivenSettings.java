@@ -38,9 +38,8 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     all.putIfAbsent(HyperparameterCatalog.FOLDS.key(), 1);
     // Trees would be the same in each trial.
     all.putIfAbsent(HyperparameterCatalog.TREES.key(), false);
-    space.forEach(
-        (name, range) ->
-            HyperparameterCatalog.find(name).ifPresent(known -> all.put(known.key(), range)));
+    space.forEach((name, range) ->
+        HyperparameterCatalog.find(name).ifPresent(known -> all.put(known.key(), range)));
     return new GivenSettings(all, true);
   }
 

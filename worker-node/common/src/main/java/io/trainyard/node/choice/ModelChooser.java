@@ -81,13 +81,12 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
               : recommend(ModelType.MLP, data.defaults(ModelType.MLP), CodedReason.of(why, values));
       case PRETRAINED ->
           againstEncoder(given)
-              .orElseGet(
-                  () ->
-                      ifObtainable(
-                          advice.encoders().get(0),
-                          CodedReason.of(why, values),
-                          advice.encoders().get(1),
-                          given));
+              .orElseGet(() ->
+                  ifObtainable(
+                      advice.encoders().get(0),
+                      CodedReason.of(why, values),
+                      advice.encoders().get(1),
+                      given));
       case FROM_SCRATCH ->
           againstEncoder(given)
               .filter(ruledOut -> advice.forecaster().isEmpty())

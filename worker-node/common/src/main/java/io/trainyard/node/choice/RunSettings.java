@@ -29,11 +29,10 @@ public record RunSettings(ClusterResources cluster) {
   private static final DatasetDefaultsView.Rules RULES =
       new DatasetDefaultsView.Rules(
           HyperparameterCatalog.additional().stream()
-              .filter(
-                  setting ->
-                      setting.group() == HyperparameterDefinition.Group.AUGMENTATION
-                          || (setting.group() == HyperparameterDefinition.Group.LEARNING
-                              && setting.type() instanceof HyperparameterType.DecimalNumber))
+              .filter(setting ->
+                  setting.group() == HyperparameterDefinition.Group.AUGMENTATION
+                      || (setting.group() == HyperparameterDefinition.Group.LEARNING
+                          && setting.type() instanceof HyperparameterType.DecimalNumber))
               .map(HyperparameterDefinition::key)
               .toList());
 
@@ -201,14 +200,13 @@ public record RunSettings(ClusterResources cluster) {
         given
             .encoder()
             .map(encoder -> CodedReason.of(ReasonCode.CHOSE_GIVEN_ENCODER, encoder.key()))
-            .orElseGet(
-                () ->
-                    given.hasRecipe()
-                        ? CodedReason.of(
-                            ReasonCode.CHOSE_FOR_SETTING,
-                            model.name(),
-                            HyperparameterCatalog.RECIPE.key())
-                        : CodedReason.of(ReasonCode.CHOSE_FOR_DRAWINGS, model.name()));
+            .orElseGet(() ->
+                given.hasRecipe()
+                    ? CodedReason.of(
+                        ReasonCode.CHOSE_FOR_SETTING,
+                        model.name(),
+                        HyperparameterCatalog.RECIPE.key())
+                    : CodedReason.of(ReasonCode.CHOSE_FOR_DRAWINGS, model.name()));
     return new Recommendation(
         model, withoutData(model, request, given), ModelChoice.of(List.of(why)), null);
   }

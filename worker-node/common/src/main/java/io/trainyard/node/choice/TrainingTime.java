@@ -124,11 +124,8 @@ record TrainingTime(
         recommended,
         fromScratch,
         FineTuningChoice.encoders()
-            .filter(
-                encoder ->
-                    !fromScratch.isEmpty()
-                        && data.fits(encoder)
-                        && FineTuningChoice.canCompare(data))
+            .filter(encoder ->
+                !fromScratch.isEmpty() && data.fits(encoder) && FineTuningChoice.canCompare(data))
             .collect(
                 Collectors.toMap(
                     Encoder::key,
@@ -165,11 +162,10 @@ record TrainingTime(
     double secondsPerItem =
         measuredSpeed(model, settings)
             .map(speed -> 1 / speed)
-            .orElseGet(
-                () ->
-                    operationsPerItem(model, settings)
-                        / speedUp(settings.folds())
-                        / operations(settings));
+            .orElseGet(() ->
+                operationsPerItem(model, settings)
+                    / speedUp(settings.folds())
+                    / operations(settings));
     double training = items(settings) * settings.epochs() * secondsPerItem;
     // A fold is a job for one thread.
     int foldComputers = (settings.folds() + threads - 1) / threads;

@@ -75,21 +75,20 @@ public final class ConfigLoader {
 
   private Map<String, String> fromEnvironment(Map<String, String> environment) {
     Map<String, String> found = new TreeMap<>();
-    environment.forEach(
-        (variable, value) -> {
-          if (variable.startsWith(SettingNames.environmentVariable(NodeConfig.PREFIX) + "_")
-              && !SettingNames.LOG_LEVELS.contains(variable)) {
-            String name = names.byEnvironment().get(variable);
-            if (name == null) {
-              throw new ConfigException(
-                  "The environment variable " + variable + " is not a setting of a node.");
-            }
-            // Compose files may pass on empty variables, which count as not set.
-            if (!value.isBlank()) {
-              found.put(name, value);
-            }
-          }
-        });
+    environment.forEach((variable, value) -> {
+      if (variable.startsWith(SettingNames.environmentVariable(NodeConfig.PREFIX) + "_")
+          && !SettingNames.LOG_LEVELS.contains(variable)) {
+        String name = names.byEnvironment().get(variable);
+        if (name == null) {
+          throw new ConfigException(
+              "The environment variable " + variable + " is not a setting of a node.");
+        }
+        // Compose files may pass on empty variables, which count as not set.
+        if (!value.isBlank()) {
+          found.put(name, value);
+        }
+      }
+    });
     return found;
   }
 

@@ -66,6 +66,6 @@ public final class BackgroundEncoder<T> implements AutoCloseable {
   /** Frees the encoder, or has it freed as soon as it is loaded. */
   @Override
   public void close() {
-    var unused = loaded.thenAccept(free);
+    var _ = loaded.thenAccept(free);
   }
 }

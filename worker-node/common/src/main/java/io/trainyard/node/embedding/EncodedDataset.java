@@ -142,7 +142,7 @@ public final class EncodedDataset implements SharedJobs {
             .flatMap(job -> job.portions().stream())
             .toList();
     Embedder loaded = embedder(step);
-    var unused =
+    var _ =
         StoppableWork.map(
             portions.size(), loaded.maxBatchSize(), step, i -> encode(portions.get(i), loaded));
   }
@@ -153,11 +153,10 @@ public final class EncodedDataset implements SharedJobs {
   }
 
   private EncodingJob store(JobRecords done) {
-    return retry.call(
-        () -> {
-          stored.write(done.job(), worker, done.records());
-          return done.job();
-        });
+    return retry.call(() -> {
+      stored.write(done.job(), worker, done.records());
+      return done.job();
+    });
   }
 
   private EncodingJob named(String job) {

@@ -56,7 +56,7 @@ final class RawItems {
   void warmCache(List<EncodingJob> jobs) {
     for (EncodingJob job : jobs) {
       if (warmed.add(job.key().chunkId())) {
-        var unused = load(splits.apply(job.split()), job.chunk());
+        var _ = load(splits.apply(job.split()), job.chunk());
       }
     }
   }

@@ -83,13 +83,10 @@ public final class StoredEmbeddings {
     List<Optional<EmbeddingTable.Entry>> rows =
         table.read(jobs.stream().map(EncodingJob::key).toList());
     return IntStream.range(0, jobs.size())
-        .mapToObj(
-            i ->
-                rows.get(i)
-                    .filter(row -> row.raw().remaining() == jobs.get(i).items() * recordBytes)
-                    .map(
-                        row ->
-                            new Result(row.worker(), codec.unpack(Checksums.toArray(row.raw())))));
+        .mapToObj(i ->
+            rows.get(i)
+                .filter(row -> row.raw().remaining() == jobs.get(i).items() * recordBytes)
+                .map(row -> new Result(row.worker(), codec.unpack(Checksums.toArray(row.raw())))));
   }
 
   /**

@@ -55,11 +55,9 @@ public record ModelResolver(RunRegistry registry, Predicate<Run> scope) {
     if (reference.startsWith(LABEL_ONLY)) {
       String label = reference.substring(LABEL_ONLY.length());
       return findByLabel(label)
-          .orElseThrow(
-              () ->
-                  new TrainyardException(
-                      MODEL_NOT_FOUND,
-                      "No model has the label \"" + Words.printable(label) + "\"."));
+          .orElseThrow(() ->
+              new TrainyardException(
+                  MODEL_NOT_FOUND, "No model has the label \"" + Words.printable(label) + "\"."));
     }
     return find(reference).orElseThrow(() -> notFound(reference));
   }
@@ -73,13 +71,12 @@ public record ModelResolver(RunRegistry registry, Predicate<Run> scope) {
     return registry
         .find(reference)
         .or(() -> findByLabel(reference))
-        .or(
-            () ->
-                registry
-                    .newestFirst()
-                    .filter(scope)
-                    .filter(run -> modelId(run).equals(reference))
-                    .findFirst());
+        .or(() ->
+            registry
+                .newestFirst()
+                .filter(scope)
+                .filter(run -> modelId(run).equals(reference))
+                .findFirst());
   }
 
   private Optional<Run> findByLabel(String label) {

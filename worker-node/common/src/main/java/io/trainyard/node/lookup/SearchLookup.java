@@ -36,10 +36,9 @@ public final class SearchLookup {
     String shown = Words.printable(reference);
     List<Search> matches =
         all.stream()
-            .filter(
-                s ->
-                    reference.length() >= ModelResolver.MIN_PREFIX_LENGTH
-                        && s.id().startsWith(reference))
+            .filter(s ->
+                reference.length() >= ModelResolver.MIN_PREFIX_LENGTH
+                    && s.id().startsWith(reference))
             .toList();
     if (matches.size() > 1) {
       throw new TrainyardException(
@@ -48,10 +47,9 @@ public final class SearchLookup {
     }
     return matches.stream()
         .findFirst()
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.SEARCH_NOT_FOUND, "There is no search \"" + shown + "\"."));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.SEARCH_NOT_FOUND, "There is no search \"" + shown + "\"."));
   }
 
   /**

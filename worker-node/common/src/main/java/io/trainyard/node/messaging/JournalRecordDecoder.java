@@ -25,10 +25,9 @@ final class JournalRecordDecoder {
   /** Checks an event before it is written: a missing field would stop every node that reads it. */
   static JournalEvent requireComplete(JournalEvent event) {
     Complete.lacks(event)
-        .ifPresent(
-            field -> {
-              throw new IllegalArgumentException("an event lacks " + field);
-            });
+        .ifPresent(field -> {
+          throw new IllegalArgumentException("an event lacks " + field);
+        });
     return event;
   }
 

@@ -81,11 +81,10 @@ public final class LogJournal implements Journal, AutoCloseable {
     return log.bookmarks(RecordLog.WORKER_START_GROUP)
         .orTimeout(BOOKMARK_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .thenApply(saved -> saved.getOrDefault(Partition.JOURNAL, 0L))
-        .exceptionally(
-            failure -> {
-              LOG.atDebug().setCause(failure).log("The start offset of workers is unknown");
-              return 0L;
-            })
+        .exceptionally(failure -> {
+          LOG.atDebug().setCause(failure).log("The start offset of workers is unknown");
+          return 0L;
+        })
         .thenCompose(this::startAt);
   }
 
@@ -96,11 +95,10 @@ public final class LogJournal implements Journal, AutoCloseable {
     }
     long offset = registry().firstNeededOffset();
     return log.saveBookmarks(RecordLog.WORKER_START_GROUP, Map.of(Partition.JOURNAL, offset))
-        .exceptionally(
-            failure -> {
-              LOG.atDebug().setCause(failure).log("The start offset of workers was not saved");
-              return null;
-            });
+        .exceptionally(failure -> {
+          LOG.atDebug().setCause(failure).log("The start offset of workers was not saved");
+          return null;
+        });
   }
 
   @Override
@@ -110,10 +108,9 @@ public final class LogJournal implements Journal, AutoCloseable {
         .send(Partition.JOURNAL, key, JournalRecordDecoder.requireComplete(event))
         .thenCompose(waiters::whenEventApplied)
         .orTimeout(APPEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .exceptionallyCompose(
-            e ->
-                CompletableFuture.failedFuture(
-                    new JournalException("the log did not acknowledge the event in time", e)));
+        .exceptionallyCompose(e ->
+            CompletableFuture.failedFuture(
+                new JournalException("the log did not acknowledge the event in time", e)));
   }
 
   @Override

@@ -44,7 +44,7 @@ public final class RecordSender implements AutoCloseable {
   /** Lets the last records, such as a worker's final heartbeat, reach the writer first. */
   @Override
   public void close() {
-    var unused = ExecutorShutdown.await(thread, CLOSE_TIMEOUT.dividedBy(4));
+    var _ = ExecutorShutdown.await(thread, CLOSE_TIMEOUT.dividedBy(4));
     writer.close(CLOSE_TIMEOUT);
   }
 }

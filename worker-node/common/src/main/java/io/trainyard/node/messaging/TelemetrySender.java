@@ -113,7 +113,7 @@ public final class TelemetrySender implements AutoCloseable {
   /** Sends the earlier entries without waiting for more. Does not block. */
   public void sendNow() {
     // A full queue is being sent anyway.
-    var unused = queue.offer(new QueueItem.FlushMarker(new CountDownLatch(1)));
+    var _ = queue.offer(new QueueItem.FlushMarker(new CountDownLatch(1)));
   }
 
   /**
@@ -168,7 +168,7 @@ public final class TelemetrySender implements AutoCloseable {
         if (queueItem instanceof QueueItem.QueuedRecord queuedRecord) {
           send(queuedRecord);
         } else if (queueItem instanceof QueueItem.FlushMarker flushMarker) {
-          var unused =
+          var _ =
               CompletableFuture.runAsync(writer::flush, flusher)
                   .thenRun(flushMarker.reached::countDown);
         }
@@ -181,7 +181,7 @@ public final class TelemetrySender implements AutoCloseable {
   private void send(QueueItem.QueuedRecord queued) {
     try {
       Partition partition = Partition.ofKey(queued.topic, queued.key);
-      var unused =
+      var _ =
           writer
               .send(RecordEncoder.encode(partition, queued.key, queued.value))
               .whenComplete((offset, failure) -> recordOutcome(queued.topic, failure));

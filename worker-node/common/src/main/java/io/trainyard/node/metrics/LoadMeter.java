@@ -32,14 +32,14 @@ public final class LoadMeter {
     this.folder = folder;
     this.processMemory = processMemory;
     // The first answer is 0, and only begins the interval of the next.
-    var unused = system.getCpuLoad();
+    var _ = system.getCpuLoad();
   }
 
   /** Measures the disk that holds the folder, which need not exist yet. */
   public static LoadMeter start(
       ScheduledExecutorService thread, Path folder, LongSupplier processMemory) {
     LoadMeter meter = new LoadMeter(folder, processMemory);
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             meter::measure, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     return meter;

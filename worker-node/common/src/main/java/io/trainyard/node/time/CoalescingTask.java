@@ -55,7 +55,7 @@ public final class CoalescingTask {
   /** Runs a task repeatedly with a pause between runs. An exception does not end the repetition. */
   public static void repeat(
       ScheduledExecutorService thread, Duration first, Duration pause, Runnable task) {
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> runLogged(task), first.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -27,7 +27,7 @@ public final class SystemScheduler implements MonotonicTimer, AutoCloseable {
   @Override
   public void after(Duration delay, Runnable task) {
     try {
-      var unused =
+      var _ =
           thread.schedule(
               () -> CoalescingTask.runLogged(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {

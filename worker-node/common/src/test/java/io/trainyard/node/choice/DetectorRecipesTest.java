@@ -92,8 +92,7 @@ class DetectorRecipesTest {
     TrainingSpec best = timed("best", data);
 
     assertThat(resolution(quick.hyperparameters())).isEqualTo(resolution(recipes.get(0)));
-    assertThat(resolution(best.hyperparameters()))
-        .isEqualTo(resolution(recipes.get(recipes.size() - 1)));
+    assertThat(resolution(best.hyperparameters())).isEqualTo(resolution(recipes.getLast()));
     assertThat(Objects.requireNonNull(best.choice()).reason()).contains("tiles");
     assertThat(Objects.requireNonNull(timed("10s", data).choice()).reason()).contains("too short");
   }

@@ -95,18 +95,17 @@ final class ExampleData {
   static TrainingData table(long items, Boolean... english) {
     List<InputColumn> numbers =
         Stream.of("a", "b")
-            .<InputColumn>map(
-                name ->
-                    new InputColumn.NumberInput(
-                        name,
-                        NumericColumnFormat.DECIMAL_POINT,
-                        0,
-                        0,
-                        1,
-                        List.of(),
-                        "1",
-                        List.of(),
-                        null))
+            .<InputColumn>map(name ->
+                new InputColumn.NumberInput(
+                    name,
+                    NumericColumnFormat.DECIMAL_POINT,
+                    0,
+                    0,
+                    1,
+                    List.of(),
+                    "1",
+                    List.of(),
+                    null))
             .toList();
     List<TextColumn> texts =
         Stream.of(english).map(is -> new TextColumn("text", "Good.", is, 200, 80)).toList();

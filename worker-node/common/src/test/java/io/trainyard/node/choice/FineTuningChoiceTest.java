@@ -61,10 +61,9 @@ class FineTuningChoiceTest {
   @Test
   void settingsThatItWouldIgnoreAreRefused() {
     Map.of("folds", 5, "dropout", 0.2, "recipe", "tabular", "layers", "dense 8", "clipNorm", 1)
-        .forEach(
-            (key, value) ->
-                assertThatThrownBy(() -> run(PHOTOS, Map.of(key, value)))
-                    .hasMessageContaining("does not work with " + key));
+        .forEach((key, value) ->
+            assertThatThrownBy(() -> run(PHOTOS, Map.of(key, value)))
+                .hasMessageContaining("does not work with " + key));
     assertThatThrownBy(() -> run(PHOTOS, Map.of("optimizer", "muon")))
         .hasMessageContaining("does not work with muon");
   }
@@ -72,13 +71,12 @@ class FineTuningChoiceTest {
   @Test
   void aSearchIsRefused() {
     TaskRequest common = TaskRequest.ofDataset("data");
-    assertThatThrownBy(
-            () ->
-                settings.complete(
-                    null,
-                    common,
-                    GivenSettings.ofTrials(common, Map.of("fine-tune", "false,true")),
-                    PHOTOS))
+    assertThatThrownBy(() ->
+            settings.complete(
+                null,
+                common,
+                GivenSettings.ofTrials(common, Map.of("fine-tune", "false,true")),
+                PHOTOS))
         .hasMessageContaining("A search cannot");
   }
 

@@ -64,9 +64,8 @@ class SettingApplicabilityTest {
   private static ApplicableSettings of(
       TrainingData data, ModelType model, String encoder, boolean fineTune) {
     return SettingApplicability.of(data).stream()
-        .filter(
-            way ->
-                way.model() == model && way.encoder().equals(encoder) && way.fineTune() == fineTune)
+        .filter(way ->
+            way.model() == model && way.encoder().equals(encoder) && way.fineTune() == fineTune)
         .findFirst()
         .orElseThrow();
   }

@@ -32,9 +32,8 @@ public record ClusterView(
   /** Heartbeats travel through Kafka: without it, a silent worker may be well. */
   public boolean knowsWorkers() {
     return health.dependencies().stream()
-        .noneMatch(
-            dependency ->
-                dependency.name().equals("kafka") && dependency.status() == Health.State.DOWN);
+        .noneMatch(dependency ->
+            dependency.name().equals("kafka") && dependency.status() == Health.State.DOWN);
   }
 
   /** The ids of the workers that are known to be lost. */

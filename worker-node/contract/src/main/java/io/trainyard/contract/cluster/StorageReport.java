@@ -1,6 +1,5 @@
 package io.trainyard.contract.cluster;
 
-
 /**
  * The bytes that the cluster has stored, without their replicas.
  *

@@ -72,11 +72,6 @@ public record ForecastPreparation(
   }
 
   @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.forecast(this);
-  }
-
-  @Override
   public boolean containsHistory() {
     return true;
   }

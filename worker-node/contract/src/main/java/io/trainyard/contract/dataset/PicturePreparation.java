@@ -78,11 +78,6 @@ public record PicturePreparation(
   }
 
   @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.picture(this);
-  }
-
-  @Override
   public boolean takesPicturesInTables() {
     return true;
   }

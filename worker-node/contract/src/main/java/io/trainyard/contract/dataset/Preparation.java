@@ -29,25 +29,6 @@ public sealed interface Preparation
         ForecastPreparation,
         SoundPreparation {
 
-  /**
-   * One method for each kind of data. Each layer implements it once, where it lists its kinds, so
-   * the compiler names every list that lacks a new kind.
-   */
-  interface Cases<R> {
-    R table(TablePreparation table);
-
-    R picture(PicturePreparation picture);
-
-    R series(SeriesPreparation series);
-
-    R forecast(ForecastPreparation forecast);
-
-    R sound(SoundPreparation sound);
-  }
-
-  /** Calls the method of {@code cases} for this kind of data. */
-  <R> R match(Cases<R> cases);
-
   /** Returns null unless the label is a number. */
   @Nullable NumberLabel numberLabel();
 

@@ -93,9 +93,4 @@ public record SeriesPreparation(
   public Preparation withNumberLabel(NumberLabel scale) {
     return new SeriesPreparation(channels, steps, source, scale);
   }
-
-  @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.series(this);
-  }
 }

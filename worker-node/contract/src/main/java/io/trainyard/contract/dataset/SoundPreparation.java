@@ -57,9 +57,4 @@ public record SoundPreparation(
   public Preparation withNumberLabel(NumberLabel scale) {
     return new SoundPreparation(samples, scale, tagLabel);
   }
-
-  @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.sound(this);
-  }
 }

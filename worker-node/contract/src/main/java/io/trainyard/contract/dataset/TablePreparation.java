@@ -119,9 +119,4 @@ public record TablePreparation(
     return new TablePreparation(
         inputs, columns, header, classColumn, delimiter, texts, scale, tagLabel, labelUnit);
   }
-
-  @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.table(this);
-  }
 }

@@ -55,13 +55,12 @@ public enum Encoder {
   public static Encoder parse(String key) {
     List<String> keys = Stream.of(values()).map(Encoder::key).toList();
     return find(key)
-        .orElseThrow(
-            () ->
-                TrainyardException.ofField(
-                    ErrorCode.INVALID_REQUEST,
-                    "encoder",
-                    "\"%s\" is no encoder; there are %s."
-                        .formatted(Words.printable(key), Words.all(keys, "and"))));
+        .orElseThrow(() ->
+            TrainyardException.ofField(
+                ErrorCode.INVALID_REQUEST,
+                "encoder",
+                "\"%s\" is no encoder; there are %s."
+                    .formatted(Words.printable(key), Words.all(keys, "and"))));
   }
 
   /** Returns the encoder of a run; empty if it trains from scratch. */

@@ -22,12 +22,11 @@ final class HyperparameterValidation {
       return Map.of();
     }
     Map<String, Object> valid = new TreeMap<>();
-    values.forEach(
-        (key, value) -> {
-          if (value != null) {
-            valid.put(key, find(key).<Object>map(known -> known.fromJson(value)).orElse(value));
-          }
-        });
+    values.forEach((key, value) -> {
+      if (value != null) {
+        valid.put(key, find(key).<Object>map(known -> known.fromJson(value)).orElse(value));
+      }
+    });
     return Collections.unmodifiableMap(valid);
   }
 

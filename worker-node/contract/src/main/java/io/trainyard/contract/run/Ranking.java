@@ -34,10 +34,9 @@ public record Ranking(List<Place> places) {
     double effect = results.values().stream().mapToDouble(Ranking::designEffect).max().orElse(1);
     List<Place> places =
         results.entrySet().stream()
-            .flatMap(
-                run ->
-                    (same ? estimate(run.getValue()) : ofTest(run.getValue(), effect))
-                        .map(estimate -> new Place(run.getKey(), estimate)).stream())
+            .flatMap(run ->
+                (same ? estimate(run.getValue()) : ofTest(run.getValue(), effect))
+                    .map(estimate -> new Place(run.getKey(), estimate)).stream())
             .sorted(Comparator.comparing(place -> place.estimate().score(), Score.BEST_FIRST))
             .toList();
     return places.size() < 2 || own.stream().map(Estimate::metric).distinct().count() > 1
@@ -53,10 +52,9 @@ public record Ranking(List<Place> places) {
     NumberErrors errors = result.testErrors();
     return errors == null
         ? Optional.ofNullable(Estimate.ofConfusion(result.confusion()))
-            .map(
-                of ->
-                    Estimate.ofAccuracy(
-                        of.value(), of.baseline(), of.items(), of.items() / designEffect))
+            .map(of ->
+                Estimate.ofAccuracy(
+                    of.value(), of.baseline(), of.items(), of.items() / designEffect))
         : Optional.ofNullable(errors.estimate())
             .map(of -> Estimate.ofErrors(errors, of.items() / designEffect));
   }
@@ -65,11 +63,10 @@ public record Ranking(List<Place> places) {
   private static double designEffect(RunResult result) {
     Estimate own = result.estimate();
     return ofTest(result, 1)
-        .map(
-            plain ->
-                own == null || own.items() != plain.items() || plain.high() == plain.low()
-                    ? 1
-                    : Math.pow((own.high() - own.low()) / (plain.high() - plain.low()), 2))
+        .map(plain ->
+            own == null || own.items() != plain.items() || plain.high() == plain.low()
+                ? 1
+                : Math.pow((own.high() - own.low()) / (plain.high() - plain.low()), 2))
         .filter(effect -> effect > 1)
         .orElse(1.0);
   }

@@ -45,15 +45,13 @@ public record ScriptJob(
 
   /** No refusal repeats a value, or a name that may be a mistyped value. */
   public static Map<String, String> checked(Map<String, String> env) {
-    env.forEach(
-        (name, value) -> {
-          ScriptLimits.require(
-              name.matches("[A-Za-z_]\\w*") && value != null && value.indexOf(0) < 0,
-              "env",
-              "A variable needs a name of letters, digits and _, and a text as its value.");
-          ScriptLimits.require(
-              !name.matches(RESERVED), "env", "Trainyard sets " + name + " itself.");
-        });
+    env.forEach((name, value) -> {
+      ScriptLimits.require(
+          name.matches("[A-Za-z_]\\w*") && value != null && value.indexOf(0) < 0,
+          "env",
+          "A variable needs a name of letters, digits and _, and a text as its value.");
+      ScriptLimits.require(!name.matches(RESERVED), "env", "Trainyard sets " + name + " itself.");
+    });
     ScriptLimits.require(
         env.toString().length() <= MAX_ENV_LENGTH,
         "env",

@@ -52,9 +52,8 @@ public final class Secrets {
   /** Returns the settings as a run keeps them. */
   public static Map<String, String> masked(Map<String, String> settings) {
     Map<String, String> masked = new HashMap<>(settings);
-    masked.replaceAll(
-        (name, value) ->
-            ScriptLimits.shortened(masked(name, value), ScriptLimits.MAX_SETTING_LENGTH));
+    masked.replaceAll((name, value) ->
+        ScriptLimits.shortened(masked(name, value), ScriptLimits.MAX_SETTING_LENGTH));
     return masked;
   }
 
@@ -74,21 +73,19 @@ public final class Secrets {
           secrets.add(secret.replaceAll("^[\"']|[\"']$", ""));
           return MASK;
         };
-    var unused = replace(command, collect);
-    variables.forEach(
-        (name, value) -> {
-          secrets.add(TRIVIAL.matcher(value).matches() ? "" : value);
-          var unusedText = replace(name, value, collect);
-        });
+    var _ = replace(command, collect);
+    variables.forEach((name, value) -> {
+      secrets.add(TRIVIAL.matcher(value).matches() ? "" : value);
+      var _ = replace(name, value, collect);
+    });
     String known =
         secrets.stream()
             .flatMap(String::lines)
             .map(String::strip)
             .filter(secret -> !secret.isEmpty())
             .sorted(Comparator.comparingInt(String::length).reversed())
-            .map(
-                it ->
-                    (it.length() < SHORT ? "(?<!\\w)%s(?!\\w)" : "%s").formatted(Pattern.quote(it)))
+            .map(it ->
+                (it.length() < SHORT ? "(?<!\\w)%s(?!\\w)" : "%s").formatted(Pattern.quote(it)))
             .collect(Collectors.joining("|"));
     Pattern values = Pattern.compile(known);
     return text ->
@@ -116,24 +113,22 @@ public final class Secrets {
       return mask.apply(value);
     }
     return PAIR.matcher(replaceForms(value, mask))
-        .replaceAll(
-            pair -> {
-              boolean named = pair.group(1).startsWith("-") || !pair.group(2).isBlank();
-              return Matcher.quoteReplacement(
-                  named && isSecret(pair.group(1), pair.group(3))
-                      ? pair.group(1) + pair.group(2) + mask.apply(pair.group(3))
-                      : pair.group());
-            });
+        .replaceAll(pair -> {
+          boolean named = pair.group(1).startsWith("-") || !pair.group(2).isBlank();
+          return Matcher.quoteReplacement(
+              named && isSecret(pair.group(1), pair.group(3))
+                  ? pair.group(1) + pair.group(2) + mask.apply(pair.group(3))
+                  : pair.group());
+        });
   }
 
   private static String replaceForms(String text, UnaryOperator<String> mask) {
     return FORM.matcher(text)
-        .replaceAll(
-            form ->
-                Matcher.quoteReplacement(
-                    form.group(1) == null
-                        ? mask.apply(form.group())
-                        : form.group(1) + mask.apply(form.group(2))));
+        .replaceAll(form ->
+            Matcher.quoteReplacement(
+                form.group(1) == null
+                    ? mask.apply(form.group())
+                    : form.group(1) + mask.apply(form.group(2))));
   }
 
   private static boolean isSecret(String name, String value) {

@@ -135,13 +135,12 @@ public record SearchRequest(
     }
     space
         .ranges()
-        .forEach(
-            (key, range) -> {
-              if (method == SearchMethod.GRID && !(range instanceof SearchRange.Options)) {
-                throw invalid(key, "A grid needs options for " + key + ", such as a,b,c.")
-                    .withReason(ReasonCode.SETTING_WITHOUT_RANGE, key);
-              }
-            });
+        .forEach((key, range) -> {
+          if (method == SearchMethod.GRID && !(range instanceof SearchRange.Options)) {
+            throw invalid(key, "A grid needs options for " + key + ", such as a,b,c.")
+                .withReason(ReasonCode.SETTING_WITHOUT_RANGE, key);
+          }
+        });
   }
 
   private int countRuns(SearchMethod chosen, double combinations) {

@@ -30,15 +30,13 @@ public record SearchSpace(Map<String, SearchRange> ranges) {
    */
   public static SearchSpace parse(Map<String, String> space, ModelType model) {
     Map<String, SearchRange> ranges = new LinkedHashMap<>();
-    space.forEach(
-        (name, text) -> {
-          HyperparameterDefinition<?> hyperparameter = find(name, model);
-          String key = hyperparameter.key();
-          if (ranges.put(key, SearchRange.parse(hyperparameter, text == null ? "" : text))
-              != null) {
-            throw invalid(ErrorCode.INVALID_REQUEST, key, key + " is given twice.");
-          }
-        });
+    space.forEach((name, text) -> {
+      HyperparameterDefinition<?> hyperparameter = find(name, model);
+      String key = hyperparameter.key();
+      if (ranges.put(key, SearchRange.parse(hyperparameter, text == null ? "" : text)) != null) {
+        throw invalid(ErrorCode.INVALID_REQUEST, key, key + " is given twice.");
+      }
+    });
     if (ranges.isEmpty()) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST, "space", CodedReason.of(ReasonCode.SEARCH_WITHOUT_SETTINGS));
@@ -50,12 +48,11 @@ public record SearchSpace(Map<String, SearchRange> ranges) {
     String shown = Words.printable(name);
     HyperparameterDefinition<?> found =
         HyperparameterCatalog.find(name)
-            .orElseThrow(
-                () ->
-                    invalid(
-                        ErrorCode.INVALID_REQUEST,
-                        shown,
-                        "There is no hyperparameter \"" + shown + "\"; there are " + keys(model)));
+            .orElseThrow(() ->
+                invalid(
+                    ErrorCode.INVALID_REQUEST,
+                    shown,
+                    "There is no hyperparameter \"" + shown + "\"; there are " + keys(model)));
     if (found.defaultOf(model).isEmpty()) {
       throw invalid(
           ErrorCode.INVALID_HYPERPARAMETER,

@@ -24,11 +24,10 @@ class ImportNoteTest {
     String sentence = note.sentence(12, 34, 56, 78, 90);
 
     assertThat(ImportNote.find(sentence))
-        .hasValueSatisfying(
-            found -> {
-              assertThat(found.note()).isEqualTo(note);
-              assertThat(note.sentence(found.values().toArray())).isEqualTo(sentence);
-            });
+        .hasValueSatisfying(found -> {
+          assertThat(found.note()).isEqualTo(note);
+          assertThat(note.sentence(found.values().toArray())).isEqualTo(sentence);
+        });
   }
 
   @ParameterizedTest

@@ -31,12 +31,11 @@ class HyperparameterCatalogTest {
         .isNotEqualTo(hyperparameter.help(Locale.ENGLISH));
     for (ModelType model : ModelType.values()) {
       Optional<T> usual = hyperparameter.defaultOf(model);
-      usual.ifPresent(
-          value -> {
-            String typed = hyperparameter.type().toText(value);
-            assertThat(hyperparameter.fromText(typed)).isEqualTo(value);
-            assertThat(hyperparameter.fromJson(value)).isEqualTo(value);
-          });
+      usual.ifPresent(value -> {
+        String typed = hyperparameter.type().toText(value);
+        assertThat(hyperparameter.fromText(typed)).isEqualTo(value);
+        assertThat(hyperparameter.fromJson(value)).isEqualTo(value);
+      });
     }
     assertThat(HyperparameterCatalog.find(hyperparameter.option().substring(2)))
         .contains(hyperparameter);
@@ -118,15 +117,14 @@ class HyperparameterCatalogTest {
 
   private static void assertRefused(String json, String detail) {
     assertThatThrownBy(() -> read(json).toSpec(ModelType.MLP))
-        .satisfies(
-            thrown -> {
-              Throwable cause = thrown;
-              while (!(cause instanceof TrainyardException)) {
-                assertThat(cause).isNotNull();
-                cause = cause.getCause();
-              }
-              assertThat(((TrainyardException) cause).problem().detail()).startsWith(detail);
-            });
+        .satisfies(thrown -> {
+          Throwable cause = thrown;
+          while (!(cause instanceof TrainyardException)) {
+            assertThat(cause).isNotNull();
+            cause = cause.getCause();
+          }
+          assertThat(((TrainyardException) cause).problem().detail()).startsWith(detail);
+        });
   }
 
   private static TaskRequest read(String json) throws java.io.IOException {

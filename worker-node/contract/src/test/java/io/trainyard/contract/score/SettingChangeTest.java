@@ -36,11 +36,10 @@ class SettingChangeTest {
   void aContinuationAddsToTheEpochsThatWereTrained() throws IOException {
     RunView stopped = run(json -> {});
     RunView longer =
-        run(
-            json ->
-                json.putPOJO("parent", new Lineage("r", Lineage.Kind.CONTINUE))
-                    .withObject("/hyperparameters")
-                    .put("epochs", 17));
+        run(json ->
+            json.putPOJO("parent", new Lineage("r", Lineage.Kind.CONTINUE))
+                .withObject("/hyperparameters")
+                .put("epochs", 17));
 
     assertThat(SettingChange.of(Remedy.moreEpochs(5), stopped))
         .containsExactly(new SettingChange("epochs", "12", "17"))

@@ -37,12 +37,11 @@ class ScriptFileTest {
     Random random = new Random(1);
     Path folder = Path.of("results", "run");
     List<String> accepted =
-        Stream.generate(
-                () ->
-                    random
-                        .ints(1 + random.nextInt(8), 0, 8)
-                        .mapToObj(i -> "..//\\:ab".substring(i, i + 1))
-                        .collect(Collectors.joining()))
+        Stream.generate(() ->
+                random
+                    .ints(1 + random.nextInt(8), 0, 8)
+                    .mapToObj(i -> "..//\\:ab".substring(i, i + 1))
+                    .collect(Collectors.joining()))
             .limit(5_000)
             .filter(name -> catchThrowable(() -> ScriptFile.checkName(name)) == null)
             .toList();

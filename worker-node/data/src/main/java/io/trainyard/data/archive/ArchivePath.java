@@ -43,7 +43,7 @@ public record ArchivePath(List<String> folders, String file) {
     boolean folder = path.endsWith("/") || parts.isEmpty();
     return folder
         ? new ArchivePath(parts, "")
-        : new ArchivePath(parts.subList(0, parts.size() - 1), parts.get(parts.size() - 1));
+        : new ArchivePath(parts.subList(0, parts.size() - 1), parts.getLast());
   }
 
   private static void checkInside(String path) {

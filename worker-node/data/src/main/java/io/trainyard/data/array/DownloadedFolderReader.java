@@ -147,10 +147,9 @@ public final class DownloadedFolderReader implements DataReader {
     Optional<IdxFileSet<IdxEntry>> idx() {
       List<IdxFileSet<IdxEntry>> all =
           idxByFolder.values().stream()
-              .flatMap(
-                  files ->
-                      IdxFileSet.of(files, file -> file.path().file(), ErrorCode.INVALID_DATASET)
-                          .stream())
+              .flatMap(files ->
+                  IdxFileSet.of(files, file -> file.path().file(), ErrorCode.INVALID_DATASET)
+                      .stream())
               .toList();
       int depth = all.stream().mapToInt(set -> foldersOf(set).size()).min().orElse(0);
       List<IdxFileSet<IdxEntry>> sets =

@@ -15,7 +15,6 @@ import org.apache.commons.lang3.StringUtils;
 record NpyType(Kind kind, int bytes, ByteOrder order) {
   private static final Pattern NUMBER = Pattern.compile("[<>|=](b1|[iu][1248]|f[248])");
   private static final Pattern TEXT = Pattern.compile("[<>|=][US][1-9]\\d{0,3}");
-  private static final int HALF_FRACTION_BITS = 10;
 
   enum Kind {
     BOOLEAN,
@@ -59,7 +58,7 @@ record NpyType(Kind kind, int bytes, ByteOrder order) {
   double number(ByteBuffer values) {
     if (kind == Kind.FLOAT) {
       return switch (bytes) {
-        case Short.BYTES -> half(values.getShort());
+        case Short.BYTES -> Float.float16ToFloat(values.getShort());
         case Float.BYTES -> values.getFloat();
         default -> values.getDouble();
       };
@@ -81,18 +80,5 @@ record NpyType(Kind kind, int bytes, ByteOrder order) {
     String wide = order == ByteOrder.BIG_ENDIAN ? "UTF-32BE" : "UTF-32LE";
     Charset charset = kind == Kind.UTF_8 ? StandardCharsets.UTF_8 : Charset.forName(wide);
     return StringUtils.stripEnd(new String(cell, charset), "\0");
-  }
-
-  /** Java 17 cannot convert the 16-bit floats of IEEE 754. */
-  private static double half(short bits) {
-    int exponent = bits >> HALF_FRACTION_BITS & 0x1F;
-    int fraction = bits & 0x3FF;
-    double size =
-        switch (exponent) {
-          case 0 -> Math.scalb((double) fraction, -24);
-          case 0x1F -> fraction == 0 ? Double.POSITIVE_INFINITY : Double.NaN;
-          default -> Math.scalb((double) (0x400 + fraction), exponent - 25);
-        };
-    return bits < 0 ? -size : size;
   }
 }

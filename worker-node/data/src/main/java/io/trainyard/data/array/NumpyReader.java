@@ -59,7 +59,7 @@ public final class NumpyReader implements DataReader {
       splits.set(0, splits.get(0).as(Split.TRAINING));
       if (test != null) {
         List<LabelledArrays> tested = LabelledArrays.in(test, label);
-        splits.add(tested.get(tested.size() - 1).as(Split.TEST));
+        splits.add(tested.getLast().as(Split.TEST));
         all.addAll(test.arrays());
       }
       return FileStaging.read(

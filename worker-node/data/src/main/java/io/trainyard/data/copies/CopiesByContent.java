@@ -59,10 +59,9 @@ record CopiesByContent(int size, IOFunction<Integer, ByteBuffer> content, Sketch
     boolean beyondChance =
         classes.stream().mapToLong(withCopy).sum() >= SHARE_BEYOND_CHANCE * likely.length
             || classes.stream()
-                .anyMatch(
-                    items ->
-                        Shares.isHalfOrMore(withCopy.applyAsLong(items), items.size())
-                            && items.size() > MAX_COPIES);
+                .anyMatch(items ->
+                    Shares.isHalfOrMore(withCopy.applyAsLong(items), items.size())
+                        && items.size() > MAX_COPIES);
     return beyondChance ? likely : mutual(found, Copies::certain);
   }
 
@@ -96,11 +95,10 @@ record CopiesByContent(int size, IOFunction<Integer, ByteBuffer> content, Sketch
                   sketcher.closeSimilarityTo(sketches.get(at), () -> content.apply(items.get(at)));
               return copiesAmong(
                   Arrays.stream(index.nearest(at, CANDIDATES))
-                      .mapToObj(
-                          other ->
-                              new Neighbour(
-                                  items.get(other),
-                                  NOISE + 1 - similarity.applyAsDouble(sketches.get(other))))
+                      .mapToObj(other ->
+                          new Neighbour(
+                              items.get(other),
+                              NOISE + 1 - similarity.applyAsDouble(sketches.get(other))))
                       .sorted(Comparator.comparingDouble(Neighbour::distance))
                       .toList(),
                   items.size());

@@ -159,19 +159,17 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
     int[] all = Groups.joined(known, further);
     Map<Integer, Set<Integer>> groupsOfClass = new HashMap<>();
     IntStream.range(0, pool.unsplit())
-        .forEach(
-            item ->
-                groupsOfClass
-                    .computeIfAbsent(pool.label(item), label -> new HashSet<>())
-                    .add(all[item]));
+        .forEach(item ->
+            groupsOfClass
+                .computeIfAbsent(pool.label(item), label -> new HashSet<>())
+                .add(all[item]));
     return Groups.joined(
         known,
         IntStream.range(0, all.length)
-            .map(
-                item ->
-                    groupsOfClass.getOrDefault(pool.label(item), Set.of()).size() < MIN_GROUPS
-                        ? item
-                        : further[item])
+            .map(item ->
+                groupsOfClass.getOrDefault(pool.label(item), Set.of()).size() < MIN_GROUPS
+                    ? item
+                    : further[item])
             .toArray());
   }
 }

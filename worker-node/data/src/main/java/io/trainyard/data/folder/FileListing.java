@@ -146,11 +146,7 @@ final class FileListing {
     List<String> folders = table.folders();
     // CIFAR-10 has trainLabels.csv.
     return SplitName.of(table.file().replaceAll("(?<=[a-z])(?=[A-Z])", "_"))
-        .or(
-            () ->
-                folders.isEmpty()
-                    ? Optional.empty()
-                    : SplitName.of(folders.get(folders.size() - 1)));
+        .or(() -> folders.isEmpty() ? Optional.empty() : SplitName.of(folders.getLast()));
   }
 
   /** Returns all columns except the one with the file names. */
@@ -200,14 +196,13 @@ final class FileListing {
     return columns.stream()
         .max(likely)
         .filter(column -> naming == null && (wanted || hasEnding(first(column))))
-        .map(
-            column ->
-                CodedReason.of(
-                    ReasonCode.NAMES_UNMATCHED,
-                    path.toString(),
-                    Words.printable(column.column()),
-                    Words.printable(first(column)),
-                    files.example()));
+        .map(column ->
+            CodedReason.of(
+                ReasonCode.NAMES_UNMATCHED,
+                path.toString(),
+                Words.printable(column.column()),
+                Words.printable(first(column)),
+                files.example()));
   }
 
   private boolean hasEnding(String cell) {

@@ -97,22 +97,20 @@ final class FileListings implements Closeable {
   private static List<Map.Entry<ArchivePath, ZipEntry>> tablesIn(
       UntrustedZipFile zip, FileKind kind, int items) throws IOException {
     Map<ArchivePath, ZipEntry> tables = new LinkedHashMap<>();
-    zip.forEach(
-        (path, entry) -> {
-          if (kind.isTable(path) && !onlySeemsLabelled(path)) {
-            tables.put(path, entry);
-          }
-        });
+    zip.forEach((path, entry) -> {
+      if (kind.isTable(path) && !onlySeemsLabelled(path)) {
+        tables.put(path, entry);
+      }
+    });
     Set<String> unmatched =
         tables.keySet().stream()
             .map(FileListings::stem)
             .collect(Collectors.toCollection(HashSet::new));
-    zip.forEach(
-        (path, entry) -> {
-          if (kind.counts(path)) {
-            unmatched.remove(kind.stem(path.file()));
-          }
-        });
+    zip.forEach((path, entry) -> {
+      if (kind.counts(path)) {
+        unmatched.remove(kind.stem(path.file()));
+      }
+    });
     // Each item may have a file of its name, with its boxes, caption or transcript.
     List<ArchivePath> companions =
         tables.keySet().stream().filter(path -> !unmatched.contains(stem(path))).toList();

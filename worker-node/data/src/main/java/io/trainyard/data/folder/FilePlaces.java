@@ -144,10 +144,9 @@ final class FilePlaces {
         .filter(any -> table == null)
         .flatMap(any -> new LabelColumns(listing, choice).classes(/* needed= */ false))
         .filter(column -> column.cells().size() < listing.size())
-        .map(
-            column ->
-                ImportNote.FOLDERS_NOT_TABLE.sentence(
-                    listing.path().toString(), Words.printable(column.column())));
+        .map(column ->
+            ImportNote.FOLDERS_NOT_TABLE.sentence(
+                listing.path().toString(), Words.printable(column.column())));
   }
 
   /** Takes the name by which a table lists the file. */
@@ -160,18 +159,17 @@ final class FilePlaces {
 
   private FileNames readNames() throws IOException {
     FileNames files = new FileNames(readLayout());
-    zip.forEach(
-        (path, entry) -> {
-          SplitAndClass place = layout.find(path);
-          if (kind.counts(path)) {
-            files.add(path, place, kind);
-            boolean open = choice.asksForTable() || place.className().isEmpty();
-            lackClasses |= open;
-            if (open && place.split() == Split.TRAINING) {
-              forms.forEach(form -> form.add(path));
-            }
-          }
-        });
+    zip.forEach((path, entry) -> {
+      SplitAndClass place = layout.find(path);
+      if (kind.counts(path)) {
+        files.add(path, place, kind);
+        boolean open = choice.asksForTable() || place.className().isEmpty();
+        lackClasses |= open;
+        if (open && place.split() == Split.TRAINING) {
+          forms.forEach(form -> form.add(path));
+        }
+      }
+    });
     return files;
   }
 
@@ -180,20 +178,19 @@ final class FilePlaces {
     LeftOutFiles others = new LeftOutFiles();
     LeftOutFiles archives = new LeftOutFiles();
     LeftOutFiles documents = new LeftOutFiles();
-    zip.forEach(
-        (path, entry) -> {
-          if (kind.counts(path)) {
-            items[0]++;
-            layout.add(path);
-          } else {
-            others.add(path);
-            if (ArchiveContent.isArchive(path.file())) {
-              archives.add(path);
-            } else if (EdgeImpulseLabels.isDocument(path)) {
-              documents.add(path);
-            }
-          }
-        });
+    zip.forEach((path, entry) -> {
+      if (kind.counts(path)) {
+        items[0]++;
+        layout.add(path);
+      } else {
+        others.add(path);
+        if (ArchiveContent.isArchive(path.file())) {
+          archives.add(path);
+        } else if (EdgeImpulseLabels.isDocument(path)) {
+          documents.add(path);
+        }
+      }
+    });
     if (items[0] == 0) {
       throw documents.count() > 0
           ? DatasetErrors.invalidFile(ReasonCode.SAMPLES_ARE_DOCUMENTS, documents.first())

@@ -125,17 +125,16 @@ final class JoinedListings {
         IntStream.range(0, table.rows().columns().size()).map(at -> position(table, at)).toArray();
     table
         .rows()
-        .forEach(
-            row -> {
-              ArchivePath file = named.get(table.nameIn(row));
-              List<String> cells = spread(row, places);
-              if (namesSource) {
-                cells.set(find(SOURCE), table.path().whole());
-              }
-              if (!done.contains(file)) {
-                visitor.visit(table.written(row), file, cells);
-              }
-            });
+        .forEach(row -> {
+          ArchivePath file = named.get(table.nameIn(row));
+          List<String> cells = spread(row, places);
+          if (namesSource) {
+            cells.set(find(SOURCE), table.path().whole());
+          }
+          if (!done.contains(file)) {
+            visitor.visit(table.written(row), file, cells);
+          }
+        });
   }
 
   private List<String> spread(List<String> row, int... places) {
@@ -160,10 +159,9 @@ final class JoinedListings {
       Optional<Split> split = table.split();
       table
           .rows()
-          .forEach(
-              row ->
-                  named.computeIfAbsent(
-                      table.nameIn(row), name -> find(table, split, name).orElse(null)));
+          .forEach(row ->
+              named.computeIfAbsent(
+                  table.nameIn(row), name -> find(table, split, name).orElse(null)));
       return named;
     }
 
@@ -176,11 +174,8 @@ final class JoinedListings {
               : List.of();
       return (beside.isEmpty() ? meant(table, name, name) : beside)
           .stream()
-              .reduce(
-                  (first, later) ->
-                      split.filter(candidate -> liesIn(later, candidate)).isPresent()
-                          ? later
-                          : first);
+              .reduce((first, later) ->
+                  split.filter(candidate -> liesIn(later, candidate)).isPresent() ? later : first);
     }
 
     private static boolean liesIn(ArchivePath file, Split split) {

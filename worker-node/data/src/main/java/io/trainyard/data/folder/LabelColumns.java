@@ -59,10 +59,8 @@ record LabelColumns(FileListing table, LabelChoice choice) {
     List<TagSurvey> flags = needed ? FlagColumns.among(possible) : List.of();
     return classes(needed)
         .or(() -> first(quantities, only -> quantities.size() == 1))
-        .or(
-            () ->
-                first(
-                    possible, column -> needed && column.hasUsualName() && column.looksLikeTags()))
+        .or(() ->
+            first(possible, column -> needed && column.hasUsualName() && column.looksLikeTags()))
         .map(List::of)
         .orElse(flags);
   }
@@ -108,10 +106,8 @@ record LabelColumns(FileListing table, LabelChoice choice) {
   Optional<TagSurvey> classes(boolean needed) {
     List<TagSurvey> few =
         candidates().stream()
-            .filter(
-                column ->
-                    column.cells().size() > 1
-                        && column.cells().size() <= ClassNumbering.MAX_CLASSES)
+            .filter(column ->
+                column.cells().size() > 1 && column.cells().size() <= ClassNumbering.MAX_CLASSES)
             .toList();
     // Label Studio repeats what was imported with the files, such as their titles or lengths.
     List<TagSurvey> fitting =

@@ -97,10 +97,8 @@ final class LabelTable {
       throws IOException {
     List<FileListing> others =
         tables.stream()
-            .filter(
-                table ->
-                    !table.hasBoxes()
-                        && (choice.column() == null || table.find(choice.column()) >= 0))
+            .filter(table ->
+                !table.hasBoxes() && (choice.column() == null || table.find(choice.column()) >= 0))
             .toList();
     Optional<LabelTable> read = read(others, kind, choice, files, needed);
     if (read.isEmpty() && (needed || files.folderClasses().findAny().isEmpty())) {
@@ -141,12 +139,11 @@ final class LabelTable {
   /** A split need not have a column for a class that it lacks. */
   private boolean hasLabels(FileListing table) {
     return table.columns().stream()
-        .anyMatch(
-            column ->
-                !BoxColumns.hasRegions(column)
-                    && (flags
-                        ? hasColumn(column.column())
-                        : column.column().equalsIgnoreCase(column().column())));
+        .anyMatch(column ->
+            !BoxColumns.hasRegions(column)
+                && (flags
+                    ? hasColumn(column.column())
+                    : column.column().equalsIgnoreCase(column().column())));
   }
 
   /** The table of a test may have the columns of the labels, but empty or with one value. */
@@ -155,12 +152,11 @@ final class LabelTable {
     Set<String> some = new HashSet<>();
     table
         .rows()
-        .forEach(
-            row -> {
-              if (some.size() < 2) {
-                some.add(reader.apply(row));
-              }
-            });
+        .forEach(row -> {
+          if (some.size() < 2) {
+            some.add(reader.apply(row));
+          }
+        });
     // On one day, a camera may have seen only deer.
     boolean ofFolder = table.reach().isLocal() || table.path().file().equals(first.path().file());
     boolean real =
@@ -186,22 +182,21 @@ final class LabelTable {
     Set<String> mixed = new HashSet<>();
     table
         .rows()
-        .forEach(
-            row -> {
-              String earlier = own.getOrDefault(table.nameIn(row), "");
-              // A file may have a row for each of its tags.
-              String label =
-                  tags.isPresent() ? TagCells.union(earlier, reader.apply(row)) : reader.apply(row);
-              if (tags.isPresent() ? StagedTags.areValid(label) : !label.isEmpty()) {
-                own.put(table.nameIn(row), label.intern());
-                boolean differs = !earlier.isEmpty() && !earlier.equals(label);
-                if (differs && table.hasBoxes() && tags.isEmpty()) {
-                  mixed.add(table.nameIn(row));
-                } else if (differs && listedTwice.isEmpty()) {
-                  listedTwice = Optional.of(Words.printable(table.written(row)));
-                }
-              }
-            });
+        .forEach(row -> {
+          String earlier = own.getOrDefault(table.nameIn(row), "");
+          // A file may have a row for each of its tags.
+          String label =
+              tags.isPresent() ? TagCells.union(earlier, reader.apply(row)) : reader.apply(row);
+          if (tags.isPresent() ? StagedTags.areValid(label) : !label.isEmpty()) {
+            own.put(table.nameIn(row), label.intern());
+            boolean differs = !earlier.isEmpty() && !earlier.equals(label);
+            if (differs && table.hasBoxes() && tags.isEmpty()) {
+              mixed.add(table.nameIn(row));
+            } else if (differs && listedTwice.isEmpty()) {
+              listedTwice = Optional.of(Words.printable(table.written(row)));
+            }
+          }
+        });
     // A few pictures with objects of several classes are only left out.
     mixedObjects |= !Shares.isNearlyAll(own.size() - mixed.size(), own.size());
     mixed.forEach(own::remove);
@@ -215,9 +210,8 @@ final class LabelTable {
     int at = table.find(column().column());
     if (!numbers) {
       return row ->
-          tags.map(
-                  label ->
-                      String.join(TagLabel.JOINER, TagCells.parse(row.get(at), label.separator())))
+          tags.map(label ->
+                  String.join(TagLabel.JOINER, TagCells.parse(row.get(at), label.separator())))
               .orElseGet(row.get(at)::strip);
     }
     String name = table.rows().columns().get(at);
@@ -291,10 +285,9 @@ final class LabelTable {
     return labels
         .find(file, split)
         .filter(found -> tags.isPresent() || !found.value().isEmpty())
-        .map(
-            found ->
-                SplitAndClass.of(
-                    open ? found.table().split().orElse(split) : split, Optional.of(found.value())))
+        .map(found ->
+            SplitAndClass.of(
+                open ? found.table().split().orElse(split) : split, Optional.of(found.value())))
         .orElse(SplitAndClass.of(split, Optional.empty()));
   }
 }

@@ -62,24 +62,23 @@ public record LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces pl
   public List<String> forEach(Visitor visitor) throws IOException {
     LeftOutFiles others = new LeftOutFiles();
     LeftOutFiles withoutClass = new LeftOutFiles();
-    zip.forEach(
-        (path, entry) -> {
-          SplitAndClass place = kind.counts(path) ? places.find(path) : null;
-          if (place == null) {
-            if (!places.isUsed(path)) {
-              others.add(path);
-            }
-          } else if (place.className().isEmpty()) {
-            withoutClass.add(path);
-          } else if (test) {
-            visitor.visit(
-                ArchivePath.parse(zip.file().name() + "/" + path.whole()),
-                new SplitAndClass(Split.TEST, place.className(), place.group()),
-                entry);
-          } else {
-            visitor.visit(path, place, entry);
-          }
-        });
+    zip.forEach((path, entry) -> {
+      SplitAndClass place = kind.counts(path) ? places.find(path) : null;
+      if (place == null) {
+        if (!places.isUsed(path)) {
+          others.add(path);
+        }
+      } else if (place.className().isEmpty()) {
+        withoutClass.add(path);
+      } else if (test) {
+        visitor.visit(
+            ArchivePath.parse(zip.file().name() + "/" + path.whole()),
+            new SplitAndClass(Split.TEST, place.className(), place.group()),
+            entry);
+      } else {
+        visitor.visit(path, place, entry);
+      }
+    });
     List<String> notes = new ArrayList<>();
     zip.note().ifPresent(notes::add);
     notes.addAll(places.notes());
@@ -111,12 +110,11 @@ public record LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces pl
   public void forSome(int count, Visitor visitor) throws IOException {
     long step = Math.max(1, files() / count);
     long[] at = {0};
-    zip.forEach(
-        (path, entry) -> {
-          if (kind.counts(path) && at[0]++ % step == 0) {
-            visitor.visit(path, places.find(path), entry);
-          }
-        });
+    zip.forEach((path, entry) -> {
+      if (kind.counts(path) && at[0]++ % step == 0) {
+        visitor.visit(path, places.find(path), entry);
+      }
+    });
   }
 
   @Override

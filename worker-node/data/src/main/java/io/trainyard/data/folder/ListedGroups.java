@@ -92,44 +92,40 @@ record ListedGroups(
     boolean numbers = labels != null && labels.numberName().isPresent();
     Map<Integer, RepeatedIds> candidates = new TreeMap<>();
     table.columns().stream()
-        .filter(
-            column ->
-                column.cells().size() >= MIN_IDS
-                    && (labels == null || !labels.hasColumn(column.column()))
-                    && !column.hasMarks()
-                    && mayHaveIds(column, table))
+        .filter(column ->
+            column.cells().size() >= MIN_IDS
+                && (labels == null || !labels.hasColumn(column.column()))
+                && !column.hasMarks()
+                && mayHaveIds(column, table))
         .sorted(Comparator.comparing(column -> IdName.of(column.column())))
         .limit(MAX_CANDIDATES)
-        .forEach(
-            column ->
-                candidates.put(
-                    table.find(column.column()),
-                    new RepeatedIds(
-                        column.column(),
-                        column.cells().size() > ClassNumbering.MAX_CLASSES,
-                        numbers,
-                        table.size(),
-                        MIN_IDS)));
+        .forEach(column ->
+            candidates.put(
+                table.find(column.column()),
+                new RepeatedIds(
+                    column.column(),
+                    column.cells().size() > ClassNumbering.MAX_CLASSES,
+                    numbers,
+                    table.size(),
+                    MIN_IDS)));
     Set<String> different = new HashSet<>();
     table
         .rows()
-        .forEach(
-            row -> {
-              String label =
-                  (labels == null ? classOf.apply(table.nameIn(row)) : labels.of(table, row))
-                      .orElse(null);
-              if (label != null) {
-                different.add(
-                    numbers || (labels != null && labels.tagLabel().isPresent()) ? "" : label);
-                double value = numbers ? Double.parseDouble(label) : label.hashCode();
-                candidates.forEach((at, ids) -> ids.add(row.get(at), value));
-              }
-            });
+        .forEach(row -> {
+          String label =
+              (labels == null ? classOf.apply(table.nameIn(row)) : labels.of(table, row))
+                  .orElse(null);
+          if (label != null) {
+            different.add(
+                numbers || (labels != null && labels.tagLabel().isPresent()) ? "" : label);
+            double value = numbers ? Double.parseDouble(label) : label.hashCode();
+            candidates.forEach((at, ids) -> ids.add(row.get(at), value));
+          }
+        });
     return candidates.values().stream()
-        .filter(
-            ids ->
-                ids.count() >= IDS_OF_LABEL * different.size()
-                    && ids.certainty() != RepeatedIds.Certainty.NONE)
+        .filter(ids ->
+            ids.count() >= IDS_OF_LABEL * different.size()
+                && ids.certainty() != RepeatedIds.Certainty.NONE)
         .min(Comparator.comparing(RepeatedIds::certainty));
   }
 

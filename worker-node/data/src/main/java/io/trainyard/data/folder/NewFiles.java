@@ -68,12 +68,11 @@ public final class NewFiles {
     this.sink = sink;
     this.classes = classes;
     this.layout = new FolderLayout(classes);
-    zip.forEach(
-        (path, entry) -> {
-          if (kind.counts(path)) {
-            files.put(path, entry);
-          }
-        });
+    zip.forEach((path, entry) -> {
+      if (kind.counts(path)) {
+        files.put(path, entry);
+      }
+    });
   }
 
   /** Reads files that are one item each, and returns the notes of {@link #byTable}. */
@@ -184,17 +183,16 @@ public final class NewFiles {
     int[] kept = IntStream.range(0, own.size()).filter(at -> rows.find(own.get(at)) < 0).toArray();
     UnaryOperator<List<String>> added = cells -> IntStream.of(kept).mapToObj(cells::get).toList();
     sink.begin(joined(rows.columns(), added.apply(own)), labelColumn(rows));
-    rows.forEach(
-        (name, file, row) -> {
-          if (file == null) {
-            sink.add(name, joined(row, Collections.nCopies(kept.length, "")), NewFiles::missing);
-          } else {
-            answerer.answer(
-                file.whole(),
-                Objects.requireNonNull(files.get(file)),
-                cells -> joined(row, added.apply(cells)));
-          }
-        });
+    rows.forEach((name, file, row) -> {
+      if (file == null) {
+        sink.add(name, joined(row, Collections.nCopies(kept.length, "")), NewFiles::missing);
+      } else {
+        answerer.answer(
+            file.whole(),
+            Objects.requireNonNull(files.get(file)),
+            cells -> joined(row, added.apply(cells)));
+      }
+    });
     sink.flush();
     List<String> paths = rows.tables().stream().map(table -> table.path().toString()).toList();
     return ImportNote.ROWS_FROM_TABLE.sentence(Words.some(paths, MAX_NAMED));

@@ -35,10 +35,9 @@ record IdxHeader(IdxFileRole role, IdxType type, List<Integer> dimensions) {
     }
     IdxType type =
         IdxType.ofCode(magic >>> 8 & 0xFF)
-            .orElseThrow(
-                () ->
-                    new InvalidIdxFileException(
-                        role, 2, "has an unknown type byte 0x%02x".formatted(magic >>> 8 & 0xFF)));
+            .orElseThrow(() ->
+                new InvalidIdxFileException(
+                    role, 2, "has an unknown type byte 0x%02x".formatted(magic >>> 8 & 0xFF)));
     int rank = magic & 0xFF;
     boolean wideLabels = !role.isImages() && rank == 2 && type == IdxType.INT;
     if (!wideLabels) {

@@ -25,10 +25,9 @@ public sealed interface LabelCodec {
     return label
         .numberScale()
         .map(scale -> new Level(scale.levels()))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "a dataset with " + label.kind().word() + " lacks the size of its labels"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "a dataset with " + label.kind().word() + " lacks the size of its labels"));
   }
 
   default int values() {

@@ -125,11 +125,10 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
   private static void addAll(DataRows.Source rows, ItemSink sink, IOBiConsumer<String, Row> add)
       throws IOException {
     long[] count = {0};
-    rows.forEach(
-        row -> {
-          sink.atLine(row.line());
-          add.accept(Long.toString(++count[0]), row);
-        });
+    rows.forEach(row -> {
+      sink.atLine(row.line());
+      add.accept(Long.toString(++count[0]), row);
+    });
     sink.flush();
   }
 
@@ -143,13 +142,11 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
     return others.stream()
         .filter(name -> learned != null && name.equalsIgnoreCase(learned.label()))
         .findFirst()
-        .or(
-            () ->
-                others.stream()
-                    .filter(
-                        name ->
-                            header ? ColumnsBesidePictures.hasLabelName(name) : others.size() == 1)
-                    .findFirst())
+        .or(() ->
+            others.stream()
+                .filter(
+                    name -> header ? ColumnsBesidePictures.hasLabelName(name) : others.size() == 1)
+                .findFirst())
         .map(name -> new ItemSink.LabelColumn(name, names.indexOf(name), null))
         .orElse(null);
   }

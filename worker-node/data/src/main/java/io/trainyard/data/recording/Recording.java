@@ -60,11 +60,10 @@ record Recording(Track track, int[] channels, int from, int to, String label) {
    */
   double[][] stretched(int steps) {
     return Arrays.stream(values())
-        .map(
-            channel ->
-                IntStream.range(0, steps)
-                    .mapToDouble(step -> (float) SeriesPreparation.stretched(channel, step, steps))
-                    .toArray())
+        .map(channel ->
+            IntStream.range(0, steps)
+                .mapToDouble(step -> (float) SeriesPreparation.stretched(channel, step, steps))
+                .toArray())
         .toArray(double[][]::new);
   }
 

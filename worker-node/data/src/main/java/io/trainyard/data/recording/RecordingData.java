@@ -89,11 +89,10 @@ public record RecordingData(SeriesPreparation recordings) implements DataKind {
     RecordingSample recording = RecordingSample.of(recordings, item.floats());
     List<String> ranges =
         recording.values().stream()
-            .map(
-                points ->
-                    Words.number(Collections.min(points), DIGITS)
-                        + " to "
-                        + Words.number(Collections.max(points), DIGITS))
+            .map(points ->
+                Words.number(Collections.min(points), DIGITS)
+                    + " to "
+                    + Words.number(Collections.max(points), DIGITS))
             .toList();
     return ItemSample.ofRecording(label, ranges, recording);
   }

@@ -212,10 +212,8 @@ public final class RecordingDatasetReader implements DataReader {
     }
     long count = seen;
     return IntStream.range(0, means.length)
-        .mapToObj(
-            i ->
-                new Feature(
-                    names.get(i), means[i], squares[i] > 0 ? Math.sqrt(squares[i] / count) : 1))
+        .mapToObj(i ->
+            new Feature(names.get(i), means[i], squares[i] > 0 ? Math.sqrt(squares[i] / count) : 1))
         .toList();
   }
 

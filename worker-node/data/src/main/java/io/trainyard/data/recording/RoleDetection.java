@@ -192,9 +192,8 @@ public final class RoleDetection {
         AskedColumns.withUse(options, ColumnUse.LEFT_OUT).map(name -> column("columnUses", name));
     // Pandas and R write the numbers of the rows without a name.
     Optional<TableColumn> rowNumbers =
-        all.first(
-            column ->
-                head.header() && column.index() == 0 && head.table().layout().unnamed().get(0));
+        all.first(column ->
+            head.header() && column.index() == 0 && head.table().layout().unnamed().get(0));
     return Stream.concat(asked, rowNumbers.stream()).toList();
   }
 
@@ -207,11 +206,10 @@ public final class RoleDetection {
 
   private Optional<TableColumn> namedLabel(FreeColumns free) {
     return free.first(column -> RoleNames.isLabel(column.name()))
-        .or(
-            () ->
-                context.needsLabels()
-                    ? free.first(column -> RoleNames.mayBeLabel(column.name()))
-                    : Optional.empty());
+        .or(() ->
+            context.needsLabels()
+                ? free.first(column -> RoleNames.mayBeLabel(column.name()))
+                : Optional.empty());
   }
 
   /** The only column of words, or a column of classes at an end of the table. */
@@ -227,7 +225,7 @@ public final class RoleDetection {
     if (context.model() == null && !words.isEmpty()) {
       return words.size() == 1 ? Optional.of(words.get(0)) : Optional.empty();
     }
-    List<TableColumn> ends = List.of(left.get(0), left.get(left.size() - 1));
+    List<TableColumn> ends = List.of(left.get(0), left.getLast());
     return ends.stream()
         .filter(column -> hasLabels(column, left.size()))
         .min(Comparator.comparingLong(head::distinct));
@@ -285,14 +283,13 @@ public final class RoleDetection {
         restarts.cardinality() < SeriesOptions.MIN_LENGTH
                 || Shares.isMost(restarts.cardinality(), head.rows().size())
             ? Optional.empty()
-            : free.first(
-                column -> {
-                  BitSet changes = head.changes(column);
-                  changes.andNot(named);
-                  // A label can change there, too, but it has few values.
-                  return changes.equals(restarts)
-                      && head.distinct(column) > restarts.cardinality() / (named.cardinality() + 1);
-                });
+            : free.first(column -> {
+              BitSet changes = head.changes(column);
+              changes.andNot(named);
+              // A label can change there, too, but it has few values.
+              return changes.equals(restarts)
+                  && head.distinct(column) > restarts.cardinality() / (named.cardinality() + 1);
+            });
     return Stream.concat(ids.stream(), found.stream()).toList();
   }
 

@@ -44,15 +44,12 @@ record TimeColumns(List<TableColumn> times, FreeColumns rest) {
   private static Optional<TableColumn> counter(TableHead head, FreeColumns free, boolean withIds) {
     FreeColumns maybe = new FreeColumns(free.all(TimeColumns::mayBeTime));
     return free.first(column -> column.use() == ColumnUse.NUMBER && RoleNames.isTime(column.name()))
-        .or(
-            () ->
-                maybe.first(column -> head.meanRun(column) <= 1 && head.isOrdered(column, ORDERED)))
+        .or(() ->
+            maybe.first(column -> head.meanRun(column) <= 1 && head.isOrdered(column, ORDERED)))
         .or(() -> maybe.first(column -> head.isOrdered(column, ORDERED)))
-        .or(
-            () ->
-                maybe.first(
-                    column ->
-                        withIds && head.cells(column).allMatch(cell -> cell.matches("\\d*"))));
+        .or(() ->
+            maybe.first(
+                column -> withIds && head.cells(column).allMatch(cell -> cell.matches("\\d*"))));
   }
 
   /**
@@ -64,11 +61,10 @@ record TimeColumns(List<TableColumn> times, FreeColumns rest) {
       return List.of();
     }
     BitSet restarts = head.drops(times.get(0));
-    return rest.all(
-        column ->
-            mayBeTime(column)
-                && !column.name().matches("(?i)t(\\W.*)?")
-                && head.drops(column).stream().allMatch(restarts::get));
+    return rest.all(column ->
+        mayBeTime(column)
+            && !column.name().matches("(?i)t(\\W.*)?")
+            && head.drops(column).stream().allMatch(restarts::get));
   }
 
   private static boolean mayBeTime(TableColumn column) {

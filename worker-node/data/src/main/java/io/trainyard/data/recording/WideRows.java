@@ -107,7 +107,7 @@ final class WideRows {
   }
 
   private float[] values(Row row, List<TableColumn> steps, int end) {
-    int last = steps.get(steps.size() - 1).index();
+    int last = steps.getLast().index();
     int more =
         table.layout().header() || last < parsers.length - 2 ? 0 : Math.max(0, end - last - 1);
     float[] values = new float[steps.size() + more];

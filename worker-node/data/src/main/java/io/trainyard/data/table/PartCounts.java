@@ -95,9 +95,8 @@ final class PartCounts {
                     TreeMap::new,
                     toList()));
     return byLeftOut.values().stream()
-        .filter(
-            groups ->
-                groups.size() > 1 && groups.size() <= Math.min(most, rows / MIN_ROWS_OF_GROUP))
+        .filter(groups ->
+            groups.size() > 1 && groups.size() <= Math.min(most, rows / MIN_ROWS_OF_GROUP))
         .filter(groups -> Shares.isMost(groups.stream().mapToLong(flags::get).sum(), rows))
         .findFirst()
         .orElse(List.of());

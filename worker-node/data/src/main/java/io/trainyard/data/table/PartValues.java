@@ -40,12 +40,11 @@ final class PartValues {
       }
     }
     List<String> runs = numbers.isEmpty() ? List.of() : CellParts.numbers(cell);
-    numbers.forEach(
-        (part, place) -> {
-          double value = CellParts.number(runs, part.position());
-          item[start + place] =
-              Double.isNaN(value) ? 0 : (float) ((value - part.mean()) / part.deviation());
-        });
+    numbers.forEach((part, place) -> {
+      double value = CellParts.number(runs, part.position());
+      item[start + place] =
+          Double.isNaN(value) ? 0 : (float) ((value - part.mean()) / part.deviation());
+    });
   }
 
   /** Returns the unknown part of a cell that is no value: an item of a list, or the whole cell. */

@@ -229,14 +229,10 @@ public record ProfiledTable(
 
   /** All rows again; those of another width are added to the faults. */
   public DataRows.Source rowsReportingTo(DatasetFaults faults) {
-    return rowsAnd(
-        (line, cells) ->
-            faults.add(
-                DatasetFault.ofLine(
-                    text.name(),
-                    line,
-                    null,
-                    ImportNote.FAULT_CELLS.sentence(cells, layout.width()))));
+    return rowsAnd((line, cells) ->
+        faults.add(
+            DatasetFault.ofLine(
+                text.name(), line, null, ImportNote.FAULT_CELLS.sentence(cells, layout.width()))));
   }
 
   /** The rows that have the width of the table. */

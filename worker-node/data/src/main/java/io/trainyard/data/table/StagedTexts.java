@@ -78,14 +78,13 @@ final class StagedTexts {
 
   List<TextColumn> columns() {
     return columns.stream()
-        .map(
-            column ->
-                new TextColumn(
-                    column.name,
-                    column.example,
-                    column.language.isEnglish(),
-                    column.width,
-                    (int) (column.trainingBytes / Math.max(1, trainingRows))))
+        .map(column ->
+            new TextColumn(
+                column.name,
+                column.example,
+                column.language.isEnglish(),
+                column.width,
+                (int) (column.trainingBytes / Math.max(1, trainingRows))))
         .toList();
   }
 

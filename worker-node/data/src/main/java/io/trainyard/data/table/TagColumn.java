@@ -50,9 +50,7 @@ final class TagColumn {
     Stream<TagSurvey> likely =
         names.stream()
             .map(name -> survey(table, name, options))
-            .filter(
-                column ->
-                    column.hasUsualName() || column.column().equals(names.get(names.size() - 1)));
+            .filter(column -> column.hasUsualName() || column.column().equals(names.getLast()));
     return named(table, options)
         .map(Stream::of)
         .orElse(likely)

@@ -113,21 +113,18 @@ final class TagTable implements Closeable {
     ToLongFunction<List<String>> item = itemOf(table, column, hasRowIds(table, column));
     Map<Long, String> tags = new HashMap<>();
     boolean[] several = {false};
-    table.forEach(
-        row -> {
-          String own =
-              String.join(TagLabel.JOINER, TagCells.parse(row.get(column), label.separator()))
-                  .intern();
-          String all = tags.merge(item.applyAsLong(row), own, TagCells::union);
-          several[0] |= !all.equals(own);
-        });
+    table.forEach(row -> {
+      String own =
+          String.join(TagLabel.JOINER, TagCells.parse(row.get(column), label.separator())).intern();
+      String all = tags.merge(item.applyAsLong(row), own, TagCells::union);
+      several[0] |= !all.equals(own);
+    });
     if (!several[0]) {
       return table;
     }
     table.header().stream()
-        .filter(
-            name ->
-                !name.isEmpty() && !name.equals(label.column()) && isAbout(name, label.column()))
+        .filter(name ->
+            !name.isEmpty() && !name.equals(label.column()) && isAbout(name, label.column()))
         .forEach(leftOut::add);
     notes.add(
         DataWarning.of(
@@ -150,11 +147,10 @@ final class TagTable implements Closeable {
     List<String> names = table.header();
     OptionalInt owner =
         IntStream.range(0, names.size())
-            .filter(
-                at ->
-                    !isRowId(names.get(at))
-                        && !isAbout(names.get(at), names.get(column))
-                        && IdName.of(names.get(at)) != IdName.OTHER)
+            .filter(at ->
+                !isRowId(names.get(at))
+                    && !isAbout(names.get(at), names.get(column))
+                    && IdName.of(names.get(at)) != IdName.OTHER)
             .findFirst();
     if (owner.isEmpty() || names.stream().noneMatch(TagTable::isRowId)) {
       return false;
@@ -162,13 +158,11 @@ final class TagTable implements Closeable {
     ToLongFunction<List<String>> item = itemOf(table, column, true);
     Map<Long, Long> items = new HashMap<>();
     boolean[] decides = {true};
-    table.forEach(
-        row -> {
-          long own = item.applyAsLong(row);
-          decides[0] &=
-              items.computeIfAbsent(RepeatedIds.key(row.get(owner.getAsInt())), first -> own)
-                  == own;
-        });
+    table.forEach(row -> {
+      long own = item.applyAsLong(row);
+      decides[0] &=
+          items.computeIfAbsent(RepeatedIds.key(row.get(owner.getAsInt())), first -> own) == own;
+    });
     return decides[0];
   }
 
@@ -181,10 +175,8 @@ final class TagTable implements Closeable {
     List<String> names = table.header();
     int[] own =
         IntStream.range(0, names.size())
-            .filter(
-                at ->
-                    !isAbout(names.get(at), names.get(column))
-                        && !(rowIds && isRowId(names.get(at))))
+            .filter(at ->
+                !isAbout(names.get(at), names.get(column)) && !(rowIds && isRowId(names.get(at))))
             .filter(at -> uses.get(names.get(at)) != ColumnUse.LEFT_OUT)
             .toArray();
     return row ->
@@ -206,13 +198,12 @@ final class TagTable implements Closeable {
             folder,
             out -> {
               out.add(names);
-              table.forEach(
-                  row -> {
-                    List<String> changed = change.apply(row);
-                    if (!changed.isEmpty()) {
-                      out.add(changed);
-                    }
-                  });
+              table.forEach(row -> {
+                List<String> changed = change.apply(row);
+                if (!changed.isEmpty()) {
+                  out.add(changed);
+                }
+              });
             });
     written.add(other);
     return other.withUnlabelledRows(names.size());

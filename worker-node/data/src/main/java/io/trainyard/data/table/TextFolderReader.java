@@ -89,10 +89,9 @@ public record TextFolderReader(boolean besideSounds) implements DataReader {
     // The second reading reports the faults.
     DatasetFaults unreported = new DatasetFaults();
     List<String> unused =
-        archive.forEach(
-            (path, place, entry) ->
-                unpack(archive, path, entry, unreported)
-                    .ifPresent(text -> lengths.add(text.text(), 1)));
+        archive.forEach((path, place, entry) ->
+            unpack(archive, path, entry, unreported)
+                .ifPresent(text -> lengths.add(text.text(), 1)));
     return lengths.width();
   }
 

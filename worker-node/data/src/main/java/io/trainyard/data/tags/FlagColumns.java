@@ -54,9 +54,8 @@ public final class FlagColumns {
     List<String> names = List.of(label.split(",", -1));
     List<TagSurvey> found =
         columns.stream()
-            .filter(
-                column ->
-                    names.stream().map(String::strip).anyMatch(column.column()::equalsIgnoreCase))
+            .filter(column ->
+                names.stream().map(String::strip).anyMatch(column.column()::equalsIgnoreCase))
             .toList();
     if (found.size() != names.size() || found.size() < 2) {
       return List.of();

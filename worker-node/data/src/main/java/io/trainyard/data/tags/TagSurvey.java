@@ -206,14 +206,13 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     return OTHER_MARKS.stream()
         .filter(mark -> !hasLists() && combines(mark))
         .findFirst()
-        .map(
-            mark ->
-                DataWarning.of(
-                    ImportNote.TAGS_NOT_SPLIT,
-                    Map.of("tagSeparator", mark),
-                    name,
-                    example(mark),
-                    mark));
+        .map(mark ->
+            DataWarning.of(
+                ImportNote.TAGS_NOT_SPLIT,
+                Map.of("tagSeparator", mark),
+                name,
+                example(mark),
+                mark));
   }
 
   /** Returns the note for a column that was read as classes. */

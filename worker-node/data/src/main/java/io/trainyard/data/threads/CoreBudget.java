@@ -104,7 +104,7 @@ final class CoreBudget implements Closeable {
       refreshing.set(false);
     }
     if (used > 0 || (working.get() > 0 && !refreshing.getAndSet(true))) {
-      var unused = timer.schedule(() -> refresh(file), REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(() -> refresh(file), REFRESH_MILLIS, TimeUnit.MILLISECONDS);
     }
     if (allowed > before) {
       onRaised.run();

@@ -76,10 +76,9 @@ class FolderLayoutTest {
     layout.interpret();
     return pictures.stream()
         .map(layout::find)
-        .map(
-            place ->
-                (place.split() + ":").toLowerCase(java.util.Locale.ROOT)
-                    + place.className().orElse("-"))
+        .map(place ->
+            (place.split() + ":").toLowerCase(java.util.Locale.ROOT)
+                + place.className().orElse("-"))
         .collect(Collectors.joining(" "));
   }
 }

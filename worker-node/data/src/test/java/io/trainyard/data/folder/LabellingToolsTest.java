@@ -37,10 +37,9 @@ class LabellingToolsTest extends ExportFixture {
         "'annotation_id','annotator','created_at','id','lead_time','%s','%s','updated_at'\r\r\n"
                 .formatted(item, label)
             + IntStream.range(0, 24)
-                .mapToObj(
-                    i ->
-                        row.formatted(
-                            46 + i, 1 + i / 12, i, 101 + i, 3.125 + i * 7 % 24, cells.apply(i)))
+                .mapToObj(i ->
+                    row.formatted(
+                        46 + i, 1 + i / 12, i, 101 + i, 3.125 + i * 7 % 24, cells.apply(i)))
                 .collect(Collectors.joining()));
   }
 
@@ -113,10 +112,9 @@ class LabellingToolsTest extends ExportFixture {
 
   private static String index(IntFunction<String> path, List<String> classes) {
     return IntStream.range(0, 16)
-        .mapToObj(
-            i ->
-                "{'path':'%s','label':{'type':'label','label':'%s'},'metadata':{'label':'a'},'boundingBoxes':[]}"
-                    .formatted(path.apply(i), classes.get(i % 2)))
+        .mapToObj(i ->
+            "{'path':'%s','label':{'type':'label','label':'%s'},'metadata':{'label':'a'},'boundingBoxes':[]}"
+                .formatted(path.apply(i), classes.get(i % 2)))
         .collect(Collectors.joining(",", "{'version':1,'files':[", "]}"));
   }
 
@@ -131,11 +129,10 @@ class LabellingToolsTest extends ExportFixture {
     text("info.labels", index(i -> sample(i, "sample"), classes));
 
     assertThat(List.of(byNames, read()))
-        .allSatisfy(
-            dataset -> {
-              assertThat(counts(dataset)).isEqualTo(one + " 8, " + other + " 8");
-              assertThat(dataset.testItems()).isEqualTo(4);
-            });
+        .allSatisfy(dataset -> {
+          assertThat(counts(dataset)).isEqualTo(one + " 8, " + other + " 8");
+          assertThat(dataset.testItems()).isEqualTo(4);
+        });
   }
 
   @Test

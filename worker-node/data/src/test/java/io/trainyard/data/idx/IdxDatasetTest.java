@@ -64,44 +64,40 @@ class IdxDatasetTest {
 
   @Test
   void rejectsFilesThatDoNotFitTogether() {
-    assertThatThrownBy(
-            () ->
-                open(
-                    IdxFileBytes.images(3, 2, 2),
-                    IdxFileBytes.labels(0, 1),
-                    IdxFileBytes.images(1, 2, 2),
-                    IdxFileBytes.labels(1)))
+    assertThatThrownBy(() ->
+            open(
+                IdxFileBytes.images(3, 2, 2),
+                IdxFileBytes.labels(0, 1),
+                IdxFileBytes.images(1, 2, 2),
+                IdxFileBytes.labels(1)))
         .isInstanceOf(InvalidIdxFileException.class)
         .hasMessageContaining("2 labels for 3 images");
-    assertThatThrownBy(
-            () ->
-                open(
-                    IdxFileBytes.images(2, 2, 2),
-                    IdxFileBytes.labels(0, 1),
-                    IdxFileBytes.images(1, 2, 3),
-                    IdxFileBytes.labels(1)))
+    assertThatThrownBy(() ->
+            open(
+                IdxFileBytes.images(2, 2, 2),
+                IdxFileBytes.labels(0, 1),
+                IdxFileBytes.images(1, 2, 3),
+                IdxFileBytes.labels(1)))
         .isInstanceOf(InvalidIdxFileException.class)
         .hasMessageContaining("items of 2x3, but the training set's are 2x2");
-    assertThatThrownBy(
-            () ->
-                open(
-                    IdxFileBytes.labels(0, 1),
-                    IdxFileBytes.images(2, 2, 2),
-                    IdxFileBytes.images(1, 2, 2),
-                    IdxFileBytes.labels(1)))
+    assertThatThrownBy(() ->
+            open(
+                IdxFileBytes.labels(0, 1),
+                IdxFileBytes.images(2, 2, 2),
+                IdxFileBytes.images(1, 2, 2),
+                IdxFileBytes.labels(1)))
         .isInstanceOf(InvalidIdxFileException.class)
         .hasMessageContaining("swapped");
   }
 
   @Test
   void rejectsASingleClass() {
-    assertThatThrownBy(
-            () ->
-                open(
-                    IdxFileBytes.images(2, 2, 2),
-                    IdxFileBytes.labels(4, 4),
-                    IdxFileBytes.images(1, 2, 2),
-                    IdxFileBytes.labels(1)))
+    assertThatThrownBy(() ->
+            open(
+                IdxFileBytes.images(2, 2, 2),
+                IdxFileBytes.labels(4, 4),
+                IdxFileBytes.images(1, 2, 2),
+                IdxFileBytes.labels(1)))
         .isInstanceOf(InvalidIdxFileException.class)
         .hasMessageContaining("only the label 4");
   }
@@ -111,12 +107,11 @@ class IdxDatasetTest {
     Path images = IdxFileBytes.write(folder, "i", IdxFileBytes.images(3, 2, 2));
     Path labels = IdxFileBytes.write(folder, "l", IdxFileBytes.labels(0, 1, 2));
 
-    assertThatThrownBy(
-            () ->
-                IdxDataset.open(
-                    new IdxFilePaths(images, labels, null, null, ""),
-                    folder,
-                    StagingLimits.MAX_FILE_BYTES))
+    assertThatThrownBy(() ->
+            IdxDataset.open(
+                new IdxFilePaths(images, labels, null, null, ""),
+                folder,
+                StagingLimits.MAX_FILE_BYTES))
         .isInstanceOf(InvalidIdxFileException.class)
         .hasMessageContaining("too few");
   }

@@ -121,9 +121,8 @@ class NumberedPicturesTest {
         read(listed(i -> 20 + i / 5 + "/", "a", i -> "").without("labels"), number)) {
       assertLabels(dataset, dataset.training(), i -> Integer.toString(20 + i / 5));
     }
-    assertThatThrownBy(
-            () ->
-                read(listed(i -> i < 9 ? "cat/" : "dog/", "a", i -> "").without("labels"), number))
+    assertThatThrownBy(() ->
+            read(listed(i -> i < 9 ? "cat/" : "dog/", "a", i -> "").without("labels"), number))
         .hasMessageContaining("\"cat\" is no number");
   }
 

@@ -68,12 +68,11 @@ public final class PictureArchiveBuilder {
   /** A copy without the entries whose path contains a text; with all of them if it is empty. */
   PictureArchiveBuilder without(String text) {
     PictureArchiveBuilder others = new PictureArchiveBuilder();
-    entries.forEach(
-        (path, file) -> {
-          if (text.isEmpty() || !path.contains(text)) {
-            others.add(path, file);
-          }
-        });
+    entries.forEach((path, file) -> {
+      if (text.isEmpty() || !path.contains(text)) {
+        others.add(path, file);
+      }
+    });
     return others;
   }
 

@@ -129,12 +129,8 @@ abstract class RecordingFixture {
     SeriesPreparation preparation = preparation(dataset);
     float[] item = item(dataset, index);
     return IntStream.range(0, preparation.steps())
-        .mapToDouble(
-            step ->
-                preparation
-                    .channels()
-                    .get(channel)
-                    .value(item[channel * preparation.steps() + step]))
+        .mapToDouble(step ->
+            preparation.channels().get(channel).value(item[channel * preparation.steps() + step]))
         .toArray();
   }
 }

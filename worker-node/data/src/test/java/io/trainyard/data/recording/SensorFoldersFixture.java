@@ -84,10 +84,9 @@ abstract class SensorFoldersFixture extends RecordingFixture {
 
   DatasetFile twoInEachFolder(String one, String other) throws IOException {
     return zip(
-        all(
-            r ->
-                Map.of(
-                    inClass(r) + one, sensor(r, 10, 10, 40),
-                    inClass(r) + other, sensor(r + 20, 10, 10, 40))));
+        all(r ->
+            Map.of(
+                inClass(r) + one, sensor(r, 10, 10, 40),
+                inClass(r) + other, sensor(r + 20, 10, 10, 40))));
   }
 }

@@ -94,13 +94,9 @@ class SensorFoldersTest extends SensorFoldersFixture {
   void aClockOfWholeSecondsMakesNoStairs() throws IOException {
     IntFunction<String> table = r -> "time,x\n" + lines(40, t -> t / 10 + "," + value(r, t));
     Map<String, String> files =
-        all(
-            r ->
-                Map.of(
-                    inClass(r) + "acc.csv",
-                    table.apply(r),
-                    inClass(r) + "gyro.csv",
-                    table.apply(r)));
+        all(r ->
+            Map.of(
+                inClass(r) + "acc.csv", table.apply(r), inClass(r) + "gyro.csv", table.apply(r)));
 
     assertThat(channel(read(zip(files)), "gyro x")).containsExactly(line(0, 1, 40), within(0.01));
   }
@@ -171,11 +167,10 @@ class SensorFoldersTest extends SensorFoldersFixture {
   @Test
   void filesWithTheSensorInTheirNamesAreJoinedByTheRest() throws IOException {
     Map<String, String> files =
-        all(
-            r ->
-                Map.of(
-                    label(r) + "/light" + r + "_Accelerometer_100.0Hz.csv", sensor(r, 10, 10, 40),
-                    label(r) + "/light" + r + "_Gyroscope_40.0Hz.csv", sensor(r, 3, 25, 18)));
+        all(r ->
+            Map.of(
+                label(r) + "/light" + r + "_Accelerometer_100.0Hz.csv", sensor(r, 10, 10, 40),
+                label(r) + "/light" + r + "_Gyroscope_40.0Hz.csv", sensor(r, 3, 25, 18)));
 
     ParsedDataset dataset = read(zip(files));
 

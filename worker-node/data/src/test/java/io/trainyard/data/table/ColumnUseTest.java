@@ -166,15 +166,14 @@ class ColumnUseTest {
     String text =
         "size;value;class\n"
             + IntStream.range(0, 12)
-                .mapToObj(
-                    i ->
-                        "%d;%s;%d"
-                            .formatted(
-                                i % 4,
-                                meaning.startsWith("2026")
-                                    ? "3/" + (4 - i % 2) + "/2026"
-                                    : List.of(cells.split("/")).get(i % 2),
-                                i % 3 % 2))
+                .mapToObj(i ->
+                    "%d;%s;%d"
+                        .formatted(
+                            i % 4,
+                            meaning.startsWith("2026")
+                                ? "3/" + (4 - i % 2) + "/2026"
+                                : List.of(cells.split("/")).get(i % 2),
+                            i % 3 % 2))
                 .collect(Collectors.joining("\n"));
     try (ParsedDataset table = tables.read(text, options)) {
       ColumnPreview column = TableFixture.column(table, "value");
@@ -199,16 +198,14 @@ class ColumnUseTest {
     List<String> names = List.of(header.split(","));
     String rows =
         IntStream.range(0, 30)
-            .mapToObj(
-                i ->
-                    names.stream()
-                        .map(
-                            name ->
-                                switch (name) {
-                                  case "x", "y" -> i * 0.37 + "";
-                                  default -> name + (i + name.length()) % 2;
-                                })
-                        .collect(Collectors.joining(",")))
+            .mapToObj(i ->
+                names.stream()
+                    .map(name ->
+                        switch (name) {
+                          case "x", "y" -> i * 0.37 + "";
+                          default -> name + (i + name.length()) % 2;
+                        })
+                    .collect(Collectors.joining(",")))
             .collect(Collectors.joining("\n"));
     if (expected == 0) {
       assertThatThrownBy(() -> tables.read(header + "\n" + rows))

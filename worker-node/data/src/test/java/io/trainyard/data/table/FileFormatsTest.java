@@ -84,10 +84,9 @@ class FileFormatsTest {
   private static String sheet() {
     String rows =
         IntStream.range(0, ROWS)
-            .mapToObj(
-                i ->
-                    "<row><c r='A%d'><v>%s</v></c><c r='B%d' s='1'><v>%d</v></c><c r='D%d' t='s'><v>%d</v></c></row>"
-                        .formatted(i + 2, i * 1.25, i + 2, 46000 + i, i + 2, 3 + i % 2))
+            .mapToObj(i ->
+                "<row><c r='A%d'><v>%s</v></c><c r='B%d' s='1'><v>%d</v></c><c r='D%d' t='s'><v>%d</v></c></row>"
+                    .formatted(i + 2, i * 1.25, i + 2, 46000 + i, i + 2, 3 + i % 2))
             .collect(Collectors.joining());
     return "<worksheet><sheetData><row><c r='A1' t='s'><v>0</v></c><c r='B1' t='s'><v>1</v></c>"
         + "<c r='D1' t='s'><v>2</v></c></row>"

@@ -301,14 +301,13 @@ class TableDatasetReaderTest {
   void refusesTablesAboveTheSizeLimit() throws IOException {
     var table = tables.file("t.csv", HEAD + rows(100));
 
-    assertThatThrownBy(
-            () ->
-                TableFiles.read(
-                    table,
-                    Optional.empty(),
-                    UploadOptions.NONE,
-                    folder,
-                    new StagingLimits(500, () -> {})))
+    assertThatThrownBy(() ->
+            TableFiles.read(
+                table,
+                Optional.empty(),
+                UploadOptions.NONE,
+                folder,
+                new StagingLimits(500, () -> {})))
         .hasMessageContaining("limit of 500 bytes");
     assertThat(folder).isDirectoryNotContaining("glob:**.staged");
   }

@@ -35,10 +35,8 @@ abstract class TableSplitsFixture {
     boolean together(IntUnaryOperator key) {
       Map<Integer, Split> seen = new HashMap<>();
       return IntStream.range(0, splits.size())
-          .allMatch(
-              row ->
-                  seen.computeIfAbsent(key.applyAsInt(row), k -> splits.get(row))
-                      == splits.get(row));
+          .allMatch(row ->
+              seen.computeIfAbsent(key.applyAsInt(row), k -> splits.get(row)) == splits.get(row));
     }
 
     IntStream rows(Split split) {

@@ -30,14 +30,13 @@ class UnnamedCodesTest {
     String rows =
         random
             .ints(800, 0, 80)
-            .mapToObj(
-                code ->
-                    (1000 + code)
-                        + ","
-                        + random.nextInt(50)
-                        + ","
-                        + (effect.applyAsDouble(code) + random.nextGaussian())
-                        + "\n")
+            .mapToObj(code ->
+                (1000 + code)
+                    + ","
+                    + random.nextInt(50)
+                    + ","
+                    + (effect.applyAsDouble(code) + random.nextGaussian())
+                    + "\n")
             .collect(Collectors.joining());
     DatasetFile file =
         DatasetFile.of(Files.writeString(folder.resolve("a.csv"), "where,age,y\n" + rows), "a.csv");

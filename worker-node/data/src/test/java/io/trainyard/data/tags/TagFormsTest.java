@@ -57,16 +57,11 @@ class TagFormsTest {
     String rows =
         IntStream.range(0, ITEMS)
             .boxed()
-            .flatMap(
-                i ->
-                    cells
-                        .apply(i)
-                        .map(
-                            own ->
-                                (new Random(i * 7919L).nextInt(1_000_000) + 0.5)
-                                    + ","
-                                    + own
-                                    + "\n"))
+            .flatMap(i ->
+                cells
+                    .apply(i)
+                    .map(
+                        own -> (new Random(i * 7919L).nextInt(1_000_000) + 0.5) + "," + own + "\n"))
             .collect(Collectors.joining());
     return DatasetFile.of(
         Files.writeString(Files.createTempFile(folder, "in", ""), "size," + columns + "\n" + rows),
@@ -228,10 +223,9 @@ class TagFormsTest {
         read("refund,tags", i -> (i % 3 == 0 ? "paid," : "none,") + String.join("|", tagsOf(i)));
 
     assertThat(leaking.warnings())
-        .anyMatch(
-            warning ->
-                warning.contains(
-                    "refund alone gives the label away: for example, paid goes with late"));
+        .anyMatch(warning ->
+            warning.contains(
+                "refund alone gives the label away: for example, paid goes with late"));
     assertThat(codes(honest)).doesNotContain("LABEL_GIVEN_AWAY");
   }
 
@@ -278,12 +272,11 @@ class TagFormsTest {
 
   @Test
   void aNamedColumnWithAnotherCellThanAFlagIsRefusedWithIt() {
-    assertThatThrownBy(
-            () ->
-                read(
-                    "late,rude",
-                    i -> i % 2 + (i == 5 ? ",about 0" : "," + i / 2 % 2),
-                    "label=late,rude"))
+    assertThatThrownBy(() ->
+            read(
+                "late,rude",
+                i -> i % 2 + (i == 5 ? ",about 0" : "," + i / 2 % 2),
+                "label=late,rude"))
         .hasMessageEndingWith("but rude has \"about 0\".");
   }
 

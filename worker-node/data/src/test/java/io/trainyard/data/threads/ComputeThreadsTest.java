@@ -169,14 +169,13 @@ class ComputeThreadsTest {
       CountDownLatch all = new CountDownLatch(4);
       CompletableFuture<Void> end = new CompletableFuture<>();
       CompletableFuture<Void> work =
-          CompletableFuture.runAsync(
-              () ->
-                  first.forEach(
-                      4,
-                      piece -> {
-                        meet(all);
-                        end.join();
-                      }));
+          CompletableFuture.runAsync(() ->
+              first.forEach(
+                  4,
+                  piece -> {
+                    meet(all);
+                    end.join();
+                  }));
       all.await();
 
       second.forEach(1, piece -> until(() -> second.allowed() == 2 && first.allowed() == 3));

@@ -50,9 +50,8 @@ final class ColumnRelevance {
     double maxGain = Arrays.stream(gains).max().orElseThrow();
     double[] weights =
         Arrays.stream(gains)
-            .map(
-                gain ->
-                    maxGain > 0 ? Math.max(MIN_WEIGHT, Math.sqrt(Math.sqrt(gain / maxGain))) : 1)
+            .map(gain ->
+                maxGain > 0 ? Math.max(MIN_WEIGHT, Math.sqrt(Math.sqrt(gain / maxGain))) : 1)
             .toArray();
     double size = Math.sqrt(Arrays.stream(weights).map(w -> w * w).average().orElseThrow());
     return Arrays.stream(weights).map(weight -> weight / size).toArray();

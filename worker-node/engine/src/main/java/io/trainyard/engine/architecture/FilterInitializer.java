@@ -25,10 +25,9 @@ record FilterInitializer(ItemShape item, int kernelSize, Random random) {
    */
   float[] parameters(Batch sample, int filters) {
     int[] starts =
-        IntStream.generate(
-                () ->
-                    random.nextInt(sample.items()) * item.size()
-                        + random.nextInt(item.length(1) - kernelSize + 1))
+        IntStream.generate(() ->
+                random.nextInt(sample.items()) * item.size()
+                    + random.nextInt(item.length(1) - kernelSize + 1))
             .limit(PATCHES)
             .toArray();
     int size = item.length(0) * kernelSize;

@@ -64,7 +64,7 @@ public record TabularArchitecture(List<Integer> units) implements NetworkArchite
 
   @Override
   public LayerTraining outputTraining() {
-    return withRates(LayerTraining.of(LayerTraining.Init.ZEROS), units.get(units.size() - 1));
+    return withRates(LayerTraining.of(LayerTraining.Init.ZEROS), units.getLast());
   }
 
   @Override

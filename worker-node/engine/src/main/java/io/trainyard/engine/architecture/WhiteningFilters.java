@@ -49,10 +49,9 @@ record WhiteningFilters(TensorShape picture) {
     int size = mean.length;
     int[] offsets =
         IntStream.range(0, size)
-            .map(
-                i ->
-                    (i / (SIDE * SIDE) * picture.height() + i / SIDE % SIDE) * picture.width()
-                        + i % SIDE)
+            .map(i ->
+                (i / (SIDE * SIDE) * picture.height() + i / SIDE % SIDE) * picture.width()
+                    + i % SIDE)
             .toArray();
     int[] starts = starts(sample.items());
     float[] pixels = sample.features();
@@ -85,11 +84,10 @@ record WhiteningFilters(TensorShape picture) {
     int count = Math.min(all, MAX_PATCHES);
     return IntStream.range(0, count)
         .map(i -> (int) ((long) i * all / count))
-        .map(
-            patch ->
-                patch / perItem * (int) picture.size()
-                    + patch % perItem / across * picture.width()
-                    + patch % across)
+        .map(patch ->
+            patch / perItem * (int) picture.size()
+                + patch % perItem / across * picture.width()
+                + patch % across)
         .toArray();
   }
 }

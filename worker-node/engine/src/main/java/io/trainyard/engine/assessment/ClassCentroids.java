@@ -59,10 +59,8 @@ final class ClassCentroids {
     }
     double[] margins =
         doubtful.stream()
-            .mapToDouble(
-                prediction ->
-                    centroids.cosineMargin(
-                        Objects.requireNonNull(suspects.get(prediction.position()))))
+            .mapToDouble(prediction ->
+                centroids.cosineMargin(Objects.requireNonNull(suspects.get(prediction.position()))))
             .toArray();
     return IntStream.range(0, margins.length)
         .boxed()

@@ -154,10 +154,9 @@ public final class FineTuningFindings {
         Stream.concat(
                 Stream.of(verdict),
                 assessment.findings().stream()
-                    .filter(
-                        other ->
-                            !useless.contains(other.remedy().action())
-                                || other.code().equals(FindingCode.SUMS_FALL_SHORT.name())))
+                    .filter(other ->
+                        !useless.contains(other.remedy().action())
+                            || other.code().equals(FindingCode.SUMS_FALL_SHORT.name())))
             .limit(Finding.MAX_PER_RUN)
             .toList());
   }

@@ -80,14 +80,12 @@ record HeldOutEstimate(
     }
     Estimate foldEstimate = estimator.ofFolds(outOfFold, ensembleGain);
     return testEstimate
-        .filter(
-            tested ->
-                foldEstimate.score().isBetterThan(tested.estimate.score())
-                    && foldEstimate.differsFrom(tested.estimate))
-        .or(
-            () ->
-                Optional.of(
-                    HeldOutEstimate.of(sample -> estimator.ofFolds(sample, ensembleGain), all)));
+        .filter(tested ->
+            foldEstimate.score().isBetterThan(tested.estimate.score())
+                && foldEstimate.differsFrom(tested.estimate))
+        .or(() ->
+            Optional.of(
+                HeldOutEstimate.of(sample -> estimator.ofFolds(sample, ensembleGain), all)));
   }
 
   /** Returns the same predictions before calibration and scoring. */

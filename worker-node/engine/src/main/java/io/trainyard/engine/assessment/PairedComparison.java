@@ -190,9 +190,8 @@ public final class PairedComparison {
     List<Entry> untouched =
         before.answers().stream()
             .filter(old -> history.neverTrainedOn.test(old.position()))
-            .filter(
-                old ->
-                    old.label().equals(laterByPosition.getOrDefault(old.position(), old).label()))
+            .filter(old ->
+                old.label().equals(laterByPosition.getOrDefault(old.position(), old).label()))
             .toList();
     return new PairedComparison(new StoredPredictions(metric, untouched), after, History.NONE)
         .improvement("", List.of())

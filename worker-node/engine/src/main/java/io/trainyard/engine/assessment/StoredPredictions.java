@@ -51,14 +51,13 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
     return new StoredPredictions(
         metric,
         judged.stream()
-            .map(
-                answer ->
-                    new Entry(
-                        groups.position(answer.position().split(), answer.position().index()),
-                        groups.groupOf(answer.position().split(), answer.position().index()),
-                        answer.labelValues(),
-                        answer.predictedValues(),
-                        twoClasses ? (ScoredPrediction.ClassPrediction) answer : null))
+            .map(answer ->
+                new Entry(
+                    groups.position(answer.position().split(), answer.position().index()),
+                    groups.groupOf(answer.position().split(), answer.position().index()),
+                    answer.labelValues(),
+                    answer.predictedValues(),
+                    twoClasses ? (ScoredPrediction.ClassPrediction) answer : null))
             .toList());
   }
 
@@ -76,14 +75,13 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
     return new StoredPredictions(
         ScoreMetric.F1,
         answers.stream()
-            .map(
-                answer ->
-                    new Entry(
-                        answer.position,
-                        answer.group,
-                        onlyThisClass.apply(answer.label),
-                        onlyThisClass.apply(answer.answer),
-                        null))
+            .map(answer ->
+                new Entry(
+                    answer.position,
+                    answer.group,
+                    onlyThisClass.apply(answer.label),
+                    onlyThisClass.apply(answer.answer),
+                    null))
             .toList());
   }
 
@@ -95,14 +93,13 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
     return new StoredPredictions(
         metric,
         answers.stream()
-            .map(
-                answer ->
-                    new Entry(
-                        positions.applyAsInt(answer.position),
-                        answer.group,
-                        remapped(answer.label, classes),
-                        remapped(answer.answer, classes),
-                        null))
+            .map(answer ->
+                new Entry(
+                    positions.applyAsInt(answer.position),
+                    answer.group,
+                    remapped(answer.label, classes),
+                    remapped(answer.answer, classes),
+                    null))
             .toList());
   }
 

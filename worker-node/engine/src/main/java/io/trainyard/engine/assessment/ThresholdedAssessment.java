@@ -39,10 +39,9 @@ public record ThresholdedAssessment(
   public Optional<StoredPredictions> predictions() {
     return heldOut
         .filter(all -> all.answers().stream().allMatch(item -> item.judged() != null))
-        .map(
-            all ->
-                new StoredPredictions(
-                    all.metric(), all.answers().stream().map(this::applyThreshold).toList()));
+        .map(all ->
+            new StoredPredictions(
+                all.metric(), all.answers().stream().map(this::applyThreshold).toList()));
   }
 
   private StoredPredictions.Entry applyThreshold(StoredPredictions.Entry item) {
@@ -77,11 +76,10 @@ public record ThresholdedAssessment(
     Scorer scorer = new ClassificationTarget(2, 0).scorer(classNames(), Calibration.NONE);
     Optional<List<ScoredPrediction>> scored =
         predictions()
-            .map(
-                all ->
-                    all.answers().stream()
-                        .<ScoredPrediction>map(item -> Objects.requireNonNull(item.judged()))
-                        .toList());
+            .map(all ->
+                all.answers().stream()
+                    .<ScoredPrediction>map(item -> Objects.requireNonNull(item.judged()))
+                    .toList());
     List<ConfusionCell> cells = scored.map(scorer::confusionMatrix).orElseGet(() -> cellsOf(curve));
     List<ClassFigures> classes = List.of(figures(0, cells), figures(1, cells));
     return new Assessment(
@@ -178,12 +176,10 @@ public record ThresholdedAssessment(
   private ItemPage stillWrong(ItemPage page) {
     return ItemPage.of(
         page.items().stream()
-            .filter(
-                item ->
-                    item.probability() == null
-                        || keepsClass(
-                            classNames().indexOf(item.predicted()),
-                            item.probability().floatValue()))
+            .filter(item ->
+                item.probability() == null
+                    || keepsClass(
+                        classNames().indexOf(item.predicted()), item.probability().floatValue()))
             .toList());
   }
 

@@ -160,15 +160,14 @@ record Causes(
     return layers
         .typicalShrinkage()
         .filter(found -> found.factor() >= VANISHING && job.layout().hasOwnLayers())
-        .map(
-            found ->
-                FindingCode.VANISHING_GRADIENTS.with(
-                    cloneWith(saturates ? relu : LayerRepairs.normalised(hidden())),
-                    found.first(),
-                    found.last(),
-                    rounded(found.factor()),
-                    saturates ? 0 : 1,
-                    Math.toIntExact(found.iteration())));
+        .map(found ->
+            FindingCode.VANISHING_GRADIENTS.with(
+                cloneWith(saturates ? relu : LayerRepairs.normalised(hidden())),
+                found.first(),
+                found.last(),
+                rounded(found.factor()),
+                saturates ? 0 : 1,
+                Math.toIntExact(found.iteration())));
   }
 
   private List<LayerSpec> hidden() {

@@ -144,11 +144,10 @@ public final class Diagnosis implements TrainingListener {
     epochsDone = report.epoch();
     report
         .validation()
-        .ifPresent(
-            result -> {
-              curve.add(epochsDone, result.loss());
-              best = Optional.of(BestEpoch.better(best, epochsDone, result, job.layout().target()));
-            });
+        .ifPresent(result -> {
+          curve.add(epochsDone, result.loss());
+          best = Optional.of(BestEpoch.better(best, epochsDone, result, job.layout().target()));
+        });
   }
 
   @Override

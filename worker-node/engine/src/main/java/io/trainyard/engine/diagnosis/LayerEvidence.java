@@ -76,10 +76,9 @@ public final class LayerEvidence {
   private List<Figure> figures(Function<LayerStatistics, @Nullable Double> figure) {
     int iteration = Math.toIntExact(latest.iteration());
     return latest.layers().stream()
-        .flatMap(
-            layer ->
-                Stream.ofNullable(figure.apply(layer))
-                    .map(value -> new Figure(layer.layer(), value, iteration)))
+        .flatMap(layer ->
+            Stream.ofNullable(figure.apply(layer))
+                .map(value -> new Figure(layer.layer(), value, iteration)))
         .toList();
   }
 

@@ -62,11 +62,10 @@ final class LayerRepairs {
       List<LayerSpec> layers, BiFunction<LayerSpec, LayerSpec, Stream<LayerSpec>> change) {
     return IntStream.range(0, layers.size())
         .boxed()
-        .flatMap(
-            i ->
-                layers.get(i) instanceof Residual block
-                    ? Stream.<LayerSpec>of(new Residual(replaced(block.layers(), change)))
-                    : change.apply(layers.get(Math.max(0, i - 1)), layers.get(i)))
+        .flatMap(i ->
+            layers.get(i) instanceof Residual block
+                ? Stream.<LayerSpec>of(new Residual(replaced(block.layers(), change)))
+                : change.apply(layers.get(Math.max(0, i - 1)), layers.get(i)))
         .toList();
   }
 }

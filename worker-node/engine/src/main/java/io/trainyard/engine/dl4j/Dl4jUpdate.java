@@ -41,9 +41,8 @@ public record Dl4jUpdate(Dl4jModel network, WholeGradientUpdate.Settings setting
     List<Runnable> corrections =
         settings.tensors().stream()
             .filter(tensor -> tensor.update() != ParameterTensor.Update.RULE)
-            .map(
-                tensor ->
-                    muon(tensor, copy(gradient, tensor.first(), tensor).divi(batchSize), step))
+            .map(tensor ->
+                muon(tensor, copy(gradient, tensor.first(), tensor).divi(batchSize), step))
             .toList();
     network
         .updater()
@@ -60,11 +59,9 @@ public record Dl4jUpdate(Dl4jModel network, WholeGradientUpdate.Settings setting
   private double norm(INDArray gradient) {
     return Math.sqrt(
         settings.tensors().stream()
-            .mapToDouble(
-                tensor ->
-                    Math.pow(
-                        range(gradient, tensor.first(), tensor.size()).norm2Number().doubleValue(),
-                        2))
+            .mapToDouble(tensor ->
+                Math.pow(
+                    range(gradient, tensor.first(), tensor.size()).norm2Number().doubleValue(), 2))
             .sum());
   }
 

@@ -26,7 +26,7 @@ public final class EncoderUnavailableException extends TrainyardException {
   /** Loads the native libraries of the encoders, and returns the failure if there is one. */
   public static Optional<LoadFailure> tryLibraries() {
     try {
-      var unused = EncoderSession.runtime();
+      var _ = EncoderSession.runtime();
       Tokenizer.loadLibrary();
       return Optional.empty();
     } catch (EncoderUnavailableException e) {

@@ -18,13 +18,12 @@ final class LengthBuckets {
     IntStream.range(0, shapes.size())
         .boxed()
         .collect(Collectors.groupingBy(shapes::get))
-        .forEach(
-            (shape, alike) -> {
-              int batchSize = Math.max(1, maxTokens / tokens.applyAsInt(shape));
-              for (int first = 0; first < alike.size(); first += batchSize) {
-                batches.add(alike.subList(first, Math.min(alike.size(), first + batchSize)));
-              }
-            });
+        .forEach((shape, alike) -> {
+          int batchSize = Math.max(1, maxTokens / tokens.applyAsInt(shape));
+          for (int first = 0; first < alike.size(); first += batchSize) {
+            batches.add(alike.subList(first, Math.min(alike.size(), first + batchSize)));
+          }
+        });
     return batches;
   }
 }

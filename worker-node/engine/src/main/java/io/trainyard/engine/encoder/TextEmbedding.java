@@ -69,7 +69,7 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
     if (encoder.isPresent() && encoder.get().input() != Encoder.Input.TEXTS) {
       throw new IllegalArgumentException(encoder.get().key() + " cannot take texts");
     }
-    var unused = TextSlots.of(table); // refuses too many and too large texts
+    var _ = TextSlots.of(table); // refuses too many and too large texts
     if (!item.equals(ItemShape.of(table.itemSize()))
         || table.texts().stream().anyMatch(text -> text.meanBytes() < 0)) {
       throw new IllegalArgumentException("its texts do not fit items of " + item);

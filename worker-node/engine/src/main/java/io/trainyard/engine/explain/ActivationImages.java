@@ -23,13 +23,11 @@ public final class ActivationImages {
     return new LayerImages(
         network
             .allLayers()
-            .filter(
-                layer ->
-                    !(layer.spec() instanceof LayerSpec.Dropout
-                        || layer.spec() instanceof LayerSpec.Flatten))
-            .flatMap(
-                layer ->
-                    Stream.ofNullable(outputs.get(layer.name())).map(values -> draw(layer, values)))
+            .filter(layer ->
+                !(layer.spec() instanceof LayerSpec.Dropout
+                    || layer.spec() instanceof LayerSpec.Flatten))
+            .flatMap(layer ->
+                Stream.ofNullable(outputs.get(layer.name())).map(values -> draw(layer, values)))
             .toList());
   }
 

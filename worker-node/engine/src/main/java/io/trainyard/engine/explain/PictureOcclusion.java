@@ -104,9 +104,8 @@ public final class PictureOcclusion implements Occlusion {
   /** Gives each cell the mean effect of its windows, of which only the first may be known. */
   public List<List<Double>> map(double[] effects) {
     return IntStream.range(0, CELLS)
-        .mapToObj(
-            row ->
-                IntStream.range(0, CELLS).mapToObj(column -> mean(effects, row, column)).toList())
+        .mapToObj(row ->
+            IntStream.range(0, CELLS).mapToObj(column -> mean(effects, row, column)).toList())
         .toList();
   }
 

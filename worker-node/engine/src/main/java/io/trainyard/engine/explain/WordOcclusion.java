@@ -73,11 +73,9 @@ public final class WordOcclusion implements Occlusion {
   /** Gives each word of a column the effect of its part, of which only the first may be known. */
   public List<Explanation.Word> words(int column, double[] effects) {
     return wordsOf(column)
-        .map(
-            word ->
-                new Explanation.Word(
-                    word.text,
-                    word.part < effects.length ? Evidence.rounded(effects[word.part]) : 0))
+        .map(word ->
+            new Explanation.Word(
+                word.text, word.part < effects.length ? Evidence.rounded(effects[word.part]) : 0))
         .toList();
   }
 

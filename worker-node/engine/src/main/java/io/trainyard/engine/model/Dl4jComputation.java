@@ -161,18 +161,15 @@ final class Dl4jComputation implements Computation {
     for (NetworkLayer layer : layout.description().allLayers().toList()) {
       layer
           .parameter("mean")
-          .ifPresent(
-              mean -> {
-                INDArray change =
-                    Dl4jUpdate.range(
-                        Objects.requireNonNull(network.gradients()),
-                        mean.offset(),
-                        2 * mean.size());
-                if (features.size(0) * layer.input().positions() > 1) {
-                  updateStatistics((int) mean.offset(), change.toFloatVector(), earlierGroups);
-                }
-                change.assign(0);
-              });
+          .ifPresent(mean -> {
+            INDArray change =
+                Dl4jUpdate.range(
+                    Objects.requireNonNull(network.gradients()), mean.offset(), 2 * mean.size());
+            if (features.size(0) * layer.input().positions() > 1) {
+              updateStatistics((int) mean.offset(), change.toFloatVector(), earlierGroups);
+            }
+            change.assign(0);
+          });
     }
     return loss;
   }

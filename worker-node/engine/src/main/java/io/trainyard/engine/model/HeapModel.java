@@ -120,7 +120,7 @@ public final class HeapModel implements PredictingModel {
     Map<String, float[]> outputs = new HashMap<>();
     Batch batch = new Batch(1, featureOrder);
     batch.add(item);
-    var unused =
+    var _ =
         SimdLayers.observed(
                 layout.description(),
                 FloatBuffer.wrap(parameters.get(0)),

@@ -177,7 +177,7 @@ final class ModelFileReader {
     if (zip.getEntry(ModelFile.UPDATER_STATE) != null) {
       checkArray(ModelFile.UPDATER_STATE, provenance.optimizerStateSize());
     }
-    var unused = familiarity();
+    var _ = familiarity();
     TreeEntries.read(zip, provenance);
     adapters();
     return provenance;

@@ -36,12 +36,21 @@ import org.jspecify.annotations.Nullable;
  * names an extension. It maps a kind of data to its {@link ModelKind}, and a kind of label to its
  * {@link Target} and {@link LabelExport}.
  */
-public final class ModelKinds implements Preparation.Cases<ModelKind> {
+public final class ModelKinds {
   private ModelKinds() {}
 
   /** Returns the kind of a model. A model without a preparation takes pictures or plain items. */
   public static ModelKind of(@Nullable Preparation preparation) {
-    return preparation == null ? new PictureKind(null) : preparation.match(new ModelKinds());
+    return switch (preparation) {
+      case null -> new PictureKind(null);
+      case TablePreparation table -> new TableKind(table);
+      case PicturePreparation picture when LabelKind.of(picture).hasBoxes() ->
+          new DetectionKind(picture);
+      case PicturePreparation picture -> new PictureKind(picture);
+      case SeriesPreparation series -> new RecordingKind(series);
+      case ForecastPreparation forecast -> new ForecastKind(forecast);
+      case SoundPreparation sound -> new SoundKind(sound);
+    };
   }
 
   /** Returns the kind of a dataset, and also recognises an old table without a preparation. */
@@ -90,30 +99,5 @@ public final class ModelKinds implements Preparation.Cases<ModelKind> {
               ((DetectionTarget) model.layout().target()).grid(),
               new ItemShape(model.itemShape()));
     };
-  }
-
-  @Override
-  public ModelKind table(TablePreparation table) {
-    return new TableKind(table);
-  }
-
-  @Override
-  public ModelKind picture(PicturePreparation picture) {
-    return LabelKind.of(picture).hasBoxes() ? new DetectionKind(picture) : new PictureKind(picture);
-  }
-
-  @Override
-  public ModelKind series(SeriesPreparation series) {
-    return new RecordingKind(series);
-  }
-
-  @Override
-  public ModelKind forecast(ForecastPreparation forecast) {
-    return new ForecastKind(forecast);
-  }
-
-  @Override
-  public ModelKind sound(SoundPreparation sound) {
-    return new SoundKind(sound);
   }
 }

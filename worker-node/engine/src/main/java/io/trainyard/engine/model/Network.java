@@ -258,7 +258,7 @@ public final class Network implements TrainableNetwork {
     if (computation instanceof Dl4jComputation fallback) {
       fallback.observe(batch, observer);
     } else {
-      var unused =
+      var _ =
           SimdLayers.observed(layout.description(), liveParameters().buffer(), observer)
               .predict(batch.features(), batch.items());
     }

@@ -53,11 +53,10 @@ final class NetworkConfiguration {
         layout
             .description()
             .allLayers()
-            .flatMap(
-                layer ->
-                    layer.parameters().stream()
-                        .filter(NamedParameter::isTrained)
-                        .map(parameter -> tensor(layer, parameter, muon, muonRate)))
+            .flatMap(layer ->
+                layer.parameters().stream()
+                    .filter(NamedParameter::isTrained)
+                    .map(parameter -> tensor(layer, parameter, muon, muonRate)))
             .toList(),
         hyperparameters.get(HyperparameterCatalog.CLIP_NORM, layout.model()));
   }

@@ -30,7 +30,7 @@ final class ParameterGroups {
       int trained = 0;
       for (UpdaterBlock block : blocks()) {
         all.add(group(block, trained));
-        trained += all.get(all.size() - 1).size();
+        trained += all.getLast().size();
       }
       groups = List.copyOf(all);
     }

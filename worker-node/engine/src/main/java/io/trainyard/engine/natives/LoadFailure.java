@@ -49,7 +49,7 @@ public record LoadFailure(String reason, @Nullable String remedy) {
         : new LoadFailure(
             "the Java in %s brings msvcp140.dll %s, but 14.40 or later is needed; set JAVA_HOME to a newer JDK"
                 .formatted(javaHome, old.get()),
-            "winget install EclipseAdoptium.Temurin.17.JDK");
+            "winget install EclipseAdoptium.Temurin.25.JDK");
   }
 
   /** Returns the reason and the remedy, without a full stop. */

@@ -151,7 +151,7 @@ public final class DescriptionBuilder {
       parameters.add(
           new NamedParameter(
               name + "." + tensor.name(), tensor.shape(), parameterCount, tensor.role()));
-      parameterCount += parameters.get(parameters.size() - 1).size();
+      parameterCount += parameters.getLast().size();
     }
     return new NetworkLayer(
         name,
@@ -237,11 +237,10 @@ public final class DescriptionBuilder {
   /** Returns whether the next activation is one that large weights would saturate. */
   private static boolean saturates(List<LayerSpec> later) {
     return next(later, spec -> spec instanceof LayerSpec.Pool || spec instanceof LayerSpec.Dropout)
-        .filter(
-            spec ->
-                spec instanceof LayerSpec.Activation
-                    && spec != LayerSpec.Activation.RELU
-                    && spec != LayerSpec.Activation.GELU)
+        .filter(spec ->
+            spec instanceof LayerSpec.Activation
+                && spec != LayerSpec.Activation.RELU
+                && spec != LayerSpec.Activation.GELU)
         .isPresent();
   }
 

@@ -26,8 +26,8 @@ public record NetworkDescription(TensorShape input, List<NetworkLayer> layers) {
   }
 
   public long parameterCount() {
-    List<NamedParameter> ofOutput = layers.get(layers.size() - 1).parameters();
-    NamedParameter last = ofOutput.get(ofOutput.size() - 1);
+    List<NamedParameter> ofOutput = layers.getLast().parameters();
+    NamedParameter last = ofOutput.getLast();
     return last.offset() + last.size();
   }
 
@@ -61,7 +61,7 @@ public record NetworkDescription(TensorShape input, List<NetworkLayer> layers) {
 
   /** Returns the output layer's shape, which is a picture only for a detector. */
   public TensorShape output() {
-    return layers.get(layers.size() - 1).output();
+    return layers.getLast().output();
   }
 
   public boolean has(Class<? extends LayerSpec> kind) {

@@ -98,11 +98,8 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
    */
   private static List<List<float[]>> groups(List<Point> points, int maxCentroids) {
     Map<Integer, List<float[]>> classes = new TreeMap<>();
-    points.forEach(
-        point ->
-            classes
-                .computeIfAbsent(point.group(), group -> new ArrayList<>())
-                .add(point.features()));
+    points.forEach(point ->
+        classes.computeIfAbsent(point.group(), group -> new ArrayList<>()).add(point.features()));
     List<List<float[]>> groups = new ArrayList<>();
     List<float[]> rest = new ArrayList<>();
     for (List<float[]> ofClass : classes.values()) {

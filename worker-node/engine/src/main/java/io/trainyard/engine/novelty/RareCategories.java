@@ -59,11 +59,8 @@ public final class RareCategories {
   private static CategoryInput hiddenIn(CategoryInput column, int offset, Set<Integer> rare) {
     List<String> values =
         IntStream.range(0, column.values().size())
-            .mapToObj(
-                at ->
-                    rare.contains(offset + at)
-                        ? "(rare " + (at + 1) + ")"
-                        : column.values().get(at))
+            .mapToObj(at ->
+                rare.contains(offset + at) ? "(rare " + (at + 1) + ")" : column.values().get(at))
             .toList();
     String fill = values.get(column.values().indexOf(column.fill()));
     return new CategoryInput(

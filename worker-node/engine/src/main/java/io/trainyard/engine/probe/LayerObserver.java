@@ -20,7 +20,7 @@ public interface LayerObserver {
    */
   static LayerObserver storingIn(Map<String, float[]> outputs) {
     return fused -> {
-      NetworkLayer layer = fused.get(fused.size() - 1);
+      NetworkLayer layer = fused.getLast();
       int positions = (int) layer.output().positions();
       return (item, channelStep, positionStep) -> {
         float[] values = new float[(int) layer.output().size()];

@@ -41,7 +41,7 @@ public final class LayerProbe implements LayerObserver {
    */
   @Override
   public ObserverLayer.Observer after(List<NetworkLayer> fused) {
-    NetworkLayer last = fused.get(fused.size() - 1);
+    NetworkLayer last = fused.getLast();
     Optional<NetworkLayer> activation =
         fused.stream().filter(layer -> layer.spec() instanceof LayerSpec.Activation).findFirst();
     OutputSummary summary =
@@ -57,9 +57,8 @@ public final class LayerProbe implements LayerObserver {
 
   /** Receives the gradient of all parameters, summed over so many items. */
   public void addGradient(FloatBuffer sum, int items) {
-    weights.forEach(
-        (name, own) ->
-            gradients.put(name, own.trained() ? own.rootMeanSquare(sum) / items : Double.NaN));
+    weights.forEach((name, own) ->
+        gradients.put(name, own.trained() ? own.rootMeanSquare(sum) / items : Double.NaN));
   }
 
   /** Returns the statistics of each row. */

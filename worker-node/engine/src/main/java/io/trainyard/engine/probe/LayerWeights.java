@@ -28,17 +28,13 @@ record LayerWeights(int offset, int size, boolean trained) {
     return layer
         .parameter("weight")
         .or(() -> layer.parameter("gamma"))
-        .map(
-            weight ->
-                new LayerWeights(
-                    (int) weight.offset(),
-                    (int)
-                        (weight.size()
-                            + layer
-                                .parameter("recurrentWeight")
-                                .map(NamedParameter::size)
-                                .orElse(0L)),
-                    weight.isTrained() && layer.training().weightRate() > 0));
+        .map(weight ->
+            new LayerWeights(
+                (int) weight.offset(),
+                (int)
+                    (weight.size()
+                        + layer.parameter("recurrentWeight").map(NamedParameter::size).orElse(0L)),
+                weight.isTrained() && layer.training().weightRate() > 0));
   }
 
   /** Copies the same weights in each call. */

@@ -98,7 +98,7 @@ public final class NativeRuntime {
     for (int i = 0; i < WARM_UP_STEPS; i++) {
       network.trainStep(batch);
     }
-    var unused = network.finish(network.measure(batch));
+    var _ = network.finish(network.measure(batch));
     network.predict(batch);
     network.release();
   }

@@ -67,23 +67,21 @@ final class MultiLabelCalibrator {
     // Predicting a tag raises the F1 if its calibrated probability is above half the best F1.
     double halfBestF1 =
         IntStream.range(0, STEPS)
-                .mapToDouble(
-                    step ->
-                        MultiLabelEvaluator.f1(
-                            truePositives[tagCount][step],
-                            predicted[tagCount][step],
-                            truePositives[tagCount][0]))
+                .mapToDouble(step ->
+                    MultiLabelEvaluator.f1(
+                        truePositives[tagCount][step],
+                        predicted[tagCount][step],
+                        truePositives[tagCount][0]))
                 .max()
                 .orElseThrow()
             / 2;
     double sharedThreshold = halfBestF1 > 0 ? halfBestF1 : PlattScaling.NONE.threshold();
     return IntStream.range(0, tagCount)
-        .mapToObj(
-            tag ->
-                new PlattScaling(
-                    scalings.get(tag).slope(),
-                    scalings.get(tag).offset(),
-                    threshold(predicted[tag], truePositives[tag], sharedThreshold)))
+        .mapToObj(tag ->
+            new PlattScaling(
+                scalings.get(tag).slope(),
+                scalings.get(tag).offset(),
+                threshold(predicted[tag], truePositives[tag], sharedThreshold)))
         .toList();
   }
 

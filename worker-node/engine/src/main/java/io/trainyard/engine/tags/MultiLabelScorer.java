@@ -276,13 +276,11 @@ record MultiLabelScorer(
       }
     }
     return IntStream.range(0, tagNames.size())
-        .mapToObj(
-            i ->
-                ClassFigures.of(
-                        new ClassAccuracy(tagNames.get(i), items[i], correct[i], predicted[i]))
-                    .ofTag(
-                        Double.parseDouble(Float.toString(calibration.plattScaling(i).threshold())),
-                        predicted[i] == 0 ? null : confidence[i] / predicted[i]))
+        .mapToObj(i ->
+            ClassFigures.of(new ClassAccuracy(tagNames.get(i), items[i], correct[i], predicted[i]))
+                .ofTag(
+                    Double.parseDouble(Float.toString(calibration.plattScaling(i).threshold())),
+                    predicted[i] == 0 ? null : confidence[i] / predicted[i]))
         .toList();
   }
 

@@ -85,20 +85,17 @@ record ClassificationFindings(
         .filter(figures -> isRare(figures) && isMissed(figures))
         .filter(figures -> threshold != null || hasSignificantlyLowRecall(figures, estimate))
         .max(Comparator.comparingLong(figures -> figures.items() - figures.correct()))
-        .map(
-            figures ->
-                new Object[] {
-                  Words.printable(figures.name()), (int) figures.items(), (int) figures.correct()
-                })
-        .map(
-            values ->
-                threshold == null
-                    ? FindingCode.RARE_CLASS_MISSED.with(
-                        Remedy.cloneWith(
-                            Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")),
-                        values)
-                    : FindingCode.THRESHOLD_WOULD_HELP.with(
-                        Remedy.threshold(threshold), values[0], values[1], values[2], threshold));
+        .map(figures ->
+            new Object[] {
+              Words.printable(figures.name()), (int) figures.items(), (int) figures.correct()
+            })
+        .map(values ->
+            threshold == null
+                ? FindingCode.RARE_CLASS_MISSED.with(
+                    Remedy.cloneWith(Map.of(HyperparameterCatalog.CLASS_WEIGHTS.key(), "balanced")),
+                    values)
+                : FindingCode.THRESHOLD_WOULD_HELP.with(
+                    Remedy.threshold(threshold), values[0], values[1], values[2], threshold));
   }
 
   private static boolean hasSignificantlyLowRecall(ClassFigures figures, Estimate overall) {
@@ -115,26 +112,24 @@ record ClassificationFindings(
     Map<Integer, Integer> confusionsByPair = new TreeMap<>();
     predictions.stream()
         .filter(prediction -> prediction.error() > 0)
-        .forEach(
-            prediction ->
-                confusionsByPair.merge(
-                    Math.min(prediction.actual(), prediction.predicted()) * classCount
-                        + Math.max(prediction.actual(), prediction.predicted()),
-                    1,
-                    Integer::sum));
+        .forEach(prediction ->
+            confusionsByPair.merge(
+                Math.min(prediction.actual(), prediction.predicted()) * classCount
+                    + Math.max(prediction.actual(), prediction.predicted()),
+                1,
+                Integer::sum));
     int mistakes = confusionsByPair.values().stream().mapToInt(Integer::intValue).sum();
     double pairs = classCount * (classCount - 1) / 2.0;
     double minFraction = Math.max(MIN_SHARE_OF_MISTAKES, ABOVE_AVERAGE_PAIR / pairs);
     return confusionsByPair.entrySet().stream()
         .filter(pair -> pair.getValue() >= Math.max(MIN_CONFUSIONS, minFraction * mistakes))
         .max(Map.Entry.comparingByValue())
-        .flatMap(
-            pair ->
-                confusionFinding(
-                    classes.get(pair.getKey() / classCount),
-                    classes.get(pair.getKey() % classCount),
-                    pair.getValue(),
-                    mistakes));
+        .flatMap(pair ->
+            confusionFinding(
+                classes.get(pair.getKey() / classCount),
+                classes.get(pair.getKey() % classCount),
+                pair.getValue(),
+                mistakes));
   }
 
   private static Optional<Finding> confusionFinding(

@@ -119,10 +119,9 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
     double minConfidence =
         DoubtfulLabelThreshold.minConfidence(asClassPredictions(heldOut), 1 - baselineAccuracy);
     return mistakes(predictions)
-        .filter(
-            prediction ->
-                prediction.ofPredicted()
-                    >= Math.max(minConfidence, MIN_DOUBTFUL_ODDS * prediction.ofActual()))
+        .filter(prediction ->
+            prediction.ofPredicted()
+                >= Math.max(minConfidence, MIN_DOUBTFUL_ODDS * prediction.ofActual()))
         .map(ScoredPrediction.class::cast);
   }
 

@@ -37,12 +37,11 @@ public record HeldOutPrediction(
     return first.withOutputs(
         Vectors.mean(foldPredictions.stream().map(HeldOutPrediction::outputs).toList()),
         IntStream.range(0, first.memberOutputs.size())
-            .mapToObj(
-                i ->
-                    Vectors.mean(
-                        foldPredictions.stream()
-                            .map(prediction -> prediction.memberOutputs.get(i))
-                            .toList()))
+            .mapToObj(i ->
+                Vectors.mean(
+                    foldPredictions.stream()
+                        .map(prediction -> prediction.memberOutputs.get(i))
+                        .toList()))
             .toList());
   }
 

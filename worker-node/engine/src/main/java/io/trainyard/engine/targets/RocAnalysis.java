@@ -69,10 +69,9 @@ final class RocAnalysis {
     DoubleStream even = IntStream.rangeClosed(0, STEPS).mapToDouble(step -> (double) step / STEPS);
     DoubleStream quantiles =
         Stream.of(firstClassScores, secondClassScores)
-            .flatMapToDouble(
-                sorted ->
-                    IntStream.range(0, STEPS / 2)
-                        .mapToDouble(step -> sorted[step * sorted.length / (STEPS / 2)]));
+            .flatMapToDouble(sorted ->
+                IntStream.range(0, STEPS / 2)
+                    .mapToDouble(step -> sorted[step * sorted.length / (STEPS / 2)]));
     return Stream.of(
             even, quantiles.map(RocAnalysis::rounded), DoubleStream.of(proposedThreshold()))
         .flatMapToDouble(thresholds -> thresholds)
@@ -122,11 +121,10 @@ final class RocAnalysis {
    */
   double rocAuc() {
     return Arrays.stream(secondClassScores)
-            .map(
-                score ->
-                    (countBelow(firstClassScores, score)
-                            + countBelow(firstClassScores, Math.nextUp(score)))
-                        / 2.0)
+            .map(score ->
+                (countBelow(firstClassScores, score)
+                        + countBelow(firstClassScores, Math.nextUp(score)))
+                    / 2.0)
             .sum()
         / firstClassScores.length
         / secondClassScores.length;

@@ -178,7 +178,7 @@ public final class ProgressTracker {
 
   /** Applies a requested change of the number of epochs, and returns whether one is left. */
   public boolean hasNextEpoch() {
-    var unused = applySteering(BETWEEN_EPOCHS);
+    var _ = applySteering(BETWEEN_EPOCHS);
     return epochsDone < plannedEpochs() && !earlyStopping.isPatienceUsedUp(epochsDone);
   }
 
@@ -187,7 +187,7 @@ public final class ProgressTracker {
     if (epoch.iterations() > 0) {
       return false;
     }
-    var unused = applySteering(EnumSet.of(SteerableHyperparameter.STOP));
+    var _ = applySteering(EnumSet.of(SteerableHyperparameter.STOP));
     return isStopped();
   }
 

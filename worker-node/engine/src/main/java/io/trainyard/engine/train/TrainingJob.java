@@ -209,9 +209,8 @@ public record TrainingJob(
         new BudgetClock.Size(
             iterationsPerEpoch(), validation.items() / batch, test.items() / batch);
     long position = from.epochsDone() * iterationsPerEpoch() + from.epoch().iterations();
-    return budget.map(
-        time ->
-            new BudgetClock(time, from.budget(), size, position, hyperparameters.epochs(), ticker));
+    return budget.map(time ->
+        new BudgetClock(time, from.budget(), size, position, hyperparameters.epochs(), ticker));
   }
 
   public long iterationsPerEpoch() {

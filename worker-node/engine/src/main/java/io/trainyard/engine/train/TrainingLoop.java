@@ -132,14 +132,13 @@ public final class TrainingLoop implements RunningTraining {
    * test are left to the caller, who sees all folds.
    */
   public TrainingOutcome runUntilStopped() throws IOException {
-    return run(
-        () -> {
-          Optional<TrainingOutcome> outcome = Optional.empty();
-          while (outcome.isEmpty() && !stopSignal.isStopRequested()) {
-            outcome = runEpoch();
-          }
-          return outcome.orElse(stopped());
-        });
+    return run(() -> {
+      Optional<TrainingOutcome> outcome = Optional.empty();
+      while (outcome.isEmpty() && !stopSignal.isStopRequested()) {
+        outcome = runEpoch();
+      }
+      return outcome.orElse(stopped());
+    });
   }
 
   private TrainingOutcome run(PhaseTimer.Work<TrainingOutcome> epochs) throws IOException {
@@ -251,11 +250,10 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   private boolean skipTrainedItems() throws IOException {
-    return rounds.skipTrainedItems(
-        () -> {
-          listener.stepDone(TrainingPhase.LOAD);
-          return stopSignal.isStopRequested();
-        });
+    return rounds.skipTrainedItems(() -> {
+      listener.stepDone(TrainingPhase.LOAD);
+      return stopSignal.isStopRequested();
+    });
   }
 
   /**

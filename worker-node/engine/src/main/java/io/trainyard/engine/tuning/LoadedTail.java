@@ -26,10 +26,9 @@ final class LoadedTail implements AutoCloseable {
     SplitEncoder.Tail tail = encoder.tail();
     List<LayerNorm> norms =
         tail.norms().stream()
-            .map(
-                name ->
-                    new LayerNorm(
-                        file.read(name + ".weight"), file.read(name + ".bias"), tail.epsilon()))
+            .map(name ->
+                new LayerNorm(
+                    file.read(name + ".weight"), file.read(name + ".bias"), tail.epsilon()))
             .toList();
     try {
       transformer =

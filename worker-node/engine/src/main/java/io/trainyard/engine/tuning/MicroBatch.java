@@ -35,11 +35,10 @@ record MicroBatch(int[] items, float[][] trunkOutputs) {
       count *= 2;
     }
     return divide(tokenCounts, count).stream()
-        .map(
-            members ->
-                new MicroBatch(
-                    IntStream.of(members).map(row -> first + row).toArray(),
-                    IntStream.of(members).mapToObj(row -> rows[row]).toArray(float[][]::new)))
+        .map(members ->
+            new MicroBatch(
+                IntStream.of(members).map(row -> first + row).toArray(),
+                IntStream.of(members).mapToObj(row -> rows[row]).toArray(float[][]::new)))
         .toList();
   }
 

@@ -38,7 +38,7 @@ final class TailPass {
         groups.add(new ArrayList<>());
         room = MAX_TOKENS * width;
       }
-      groups.get(groups.size() - 1).add(sequence);
+      groups.getLast().add(sequence);
       room -= sequence.length;
     }
     groups.forEach(group -> pooled.addAll(pass.forward(group)));

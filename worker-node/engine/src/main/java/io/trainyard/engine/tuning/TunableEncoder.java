@@ -61,7 +61,7 @@ public final class TunableEncoder implements AutoCloseable {
 
     this.items = items;
     this.trunkCache = new RowCache(files.create(0), encoder.trunkSize());
-    this.logitCount = layerSizes.get(layerSizes.size() - 1);
+    this.logitCount = layerSizes.getLast();
     this.usedFeatures = encoder.usedInputs();
     this.outputCache = new RowCache(files.create(0), outputRowSize());
     try {

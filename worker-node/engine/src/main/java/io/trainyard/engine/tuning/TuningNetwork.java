@@ -80,22 +80,20 @@ final class TuningNetwork implements AutoCloseable {
 
   /** Computes {@link TunableEncoder#evaluate} for one micro-batch. */
   List<float[]> evaluate(MicroBatch microBatch) {
-    return withPass(
-        pass ->
-            forward(pass, microBatch).stream()
-                .map(item -> joined(List.of(item.getLast(), item.getFirst())))
-                .toList());
+    return withPass(pass ->
+        forward(pass, microBatch).stream()
+            .map(item -> joined(List.of(item.getLast(), item.getFirst())))
+            .toList());
   }
 
   /** Computes {@link TunableEncoder#gradient} for one micro-batch. */
   float[] gradient(
       MicroBatch microBatch, ObjIntConsumer<float[]> loss, Consumer<List<float[]>> headOutputs) {
-    return withPass(
-        pass -> {
-          List<Deque<float[]>> items = forward(pass, microBatch);
-          items.forEach(item -> headOutputs.accept(item.stream().skip(1).toList()));
-          return backward(pass, microBatch, items, loss);
-        });
+    return withPass(pass -> {
+      List<Deque<float[]>> items = forward(pass, microBatch);
+      items.forEach(item -> headOutputs.accept(item.stream().skip(1).toList()));
+      return backward(pass, microBatch, items, loss);
+    });
   }
 
   private List<Deque<float[]>> forward(TailPass pass, MicroBatch microBatch) {

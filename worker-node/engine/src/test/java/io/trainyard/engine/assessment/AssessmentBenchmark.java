@@ -116,12 +116,11 @@ final class AssessmentBenchmark {
       long found =
           run.assessment().doubtfulLabels().items().stream()
               .limit(swapped.size())
-              .filter(
-                  item ->
-                      swapped.contains(
-                          Objects.requireNonNull(splits.get(item.place().split()))
-                              .get((int) item.place().index())
-                              .position()))
+              .filter(item ->
+                  swapped.contains(
+                      Objects.requireNonNull(splits.get(item.place().split()))
+                          .get((int) item.place().index())
+                          .position()))
               .count();
       return String.format(
           Locale.ROOT,
@@ -142,12 +141,11 @@ final class AssessmentBenchmark {
 
   private Set<ItemPosition> swap(List<AssessmentItemReader.Item> items, Random random) {
     int classes = table.balance().names().size();
-    items.replaceAll(
-        item ->
-            new AssessmentItemReader.Item(
-                item.position(),
-                new double[] {(item.label()[0] + 1 + random.nextInt(classes - 1)) % classes},
-                item.features()));
+    items.replaceAll(item ->
+        new AssessmentItemReader.Item(
+            item.position(),
+            new double[] {(item.label()[0] + 1 + random.nextInt(classes - 1)) % classes},
+            item.features()));
     return items.stream().map(AssessmentItemReader.Item::position).collect(Collectors.toSet());
   }
 

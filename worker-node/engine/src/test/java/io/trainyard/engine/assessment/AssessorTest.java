@@ -113,11 +113,9 @@ class AssessorTest {
     SampleTraining training = SampleTraining.table(5, 4, withSwappedLabels()).learning(10, 0.01);
 
     try (AssessedTraining run =
-        training.train(
-            job ->
-                job.withGroups(
-                    job.groups()
-                        .withConfirmed(IntStream.range(0, (int) job.training().items()))))) {
+        training.train(job ->
+            job.withGroups(
+                job.groups().withConfirmed(IntStream.range(0, (int) job.training().items()))))) {
       assertThat(run.assessment().doubtfulLabels().items())
           .isNotEmpty()
           .noneMatch(item -> item.place().split().equalsIgnoreCase("training"));
@@ -186,11 +184,10 @@ class AssessorTest {
         .isEqualTo(
             training.items(Split.TRAINING).stream()
                 .sorted(
-                    Comparator.comparingDouble(
-                        other ->
-                            IntStream.range(0, 9)
-                                .mapToDouble(i -> Math.pow(picture[i] - other.features()[i], 2))
-                                .sum()))
+                    Comparator.comparingDouble(other ->
+                        IntStream.range(0, 9)
+                            .mapToDouble(i -> Math.pow(picture[i] - other.features()[i], 2))
+                            .sum()))
                 .limit(3)
                 .map(other -> other.position().place())
                 .toList());
@@ -239,12 +236,11 @@ class AssessorTest {
               new DatasetLabels(was.job(), 0, KnownLeaks.NONE),
               cancel);
 
-      assertThatThrownBy(
-              () ->
-                  Assessor.assess(
-                      cancelled,
-                      new Diagnosis(was.job(), was.job().hyperparameters()),
-                      DataChanges.NONE))
+      assertThatThrownBy(() ->
+              Assessor.assess(
+                  cancelled,
+                  new Diagnosis(was.job(), was.job().hyperparameters()),
+                  DataChanges.NONE))
           .hasMessage("cancelled");
     }
   }

@@ -101,10 +101,9 @@ class ConfidenceIntervalEstimatorTest {
 
   private static List<ScoredPrediction> answers(int count, Predicate<Integer> wrong) {
     return IntStream.range(0, count)
-        .<ScoredPrediction>mapToObj(
-            item ->
-                new ScoredPrediction.ClassPrediction(
-                    new ItemPosition(Split.TEST, item), 0, wrong.test(item) ? 1 : 0, 1, 0))
+        .<ScoredPrediction>mapToObj(item ->
+            new ScoredPrediction.ClassPrediction(
+                new ItemPosition(Split.TEST, item), 0, wrong.test(item) ? 1 : 0, 1, 0))
         .toList();
   }
 
@@ -113,12 +112,11 @@ class ConfidenceIntervalEstimatorTest {
     Scorer two = new ClassificationTarget(2, 0).scorer(List.of("a", "b"), Calibration.NONE);
     List<ScoredPrediction> copies =
         IntStream.range(0, 80)
-            .mapToObj(
-                i ->
-                    two.score(
-                        new ItemPosition(Split.TEST, i),
-                        new double[] {i % 2},
-                        (i % 2 == 0) == (i % 20 < 15) ? new float[] {1, 0} : new float[] {0, 1}))
+            .mapToObj(i ->
+                two.score(
+                    new ItemPosition(Split.TEST, i),
+                    new double[] {i % 2},
+                    (i % 2 == 0) == (i % 20 < 15) ? new float[] {1, 0} : new float[] {0, 1}))
             .toList();
 
     assertThat(

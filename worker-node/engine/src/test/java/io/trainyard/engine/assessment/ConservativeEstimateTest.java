@@ -120,15 +120,14 @@ class ConservativeEstimateTest {
 
   private static List<HeldOutPrediction> answers(int items, IntPredicate wrong) {
     return IntStream.range(0, items)
-        .mapToObj(
-            at ->
-                HeldOutPrediction.of(
-                    Split.TRAINING,
-                    at,
-                    new double[] {at % 2},
-                    (at % 2 == 0) == wrong.test(at)
-                        ? new float[] {0.2f, 0.8f}
-                        : new float[] {0.8f, 0.2f}))
+        .mapToObj(at ->
+            HeldOutPrediction.of(
+                Split.TRAINING,
+                at,
+                new double[] {at % 2},
+                (at % 2 == 0) == wrong.test(at)
+                    ? new float[] {0.2f, 0.8f}
+                    : new float[] {0.8f, 0.2f}))
         .toList();
   }
 

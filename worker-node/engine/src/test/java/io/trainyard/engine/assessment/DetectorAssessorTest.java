@@ -106,13 +106,12 @@ class DetectorAssessorTest {
         new PictureBoxes(BoundingBox.WHOLE, List.of(OBJECT), List.of())
             .toLabel(PictureBoxes.valuesFor(1));
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                HeldOutPrediction.of(
-                    split,
-                    i,
-                    label,
-                    ClassBox.toOutputs(i < found ? List.of(OBJECT, INVENTED) : List.of(INVENTED))))
+        .mapToObj(i ->
+            HeldOutPrediction.of(
+                split,
+                i,
+                label,
+                ClassBox.toOutputs(i < found ? List.of(OBJECT, INVENTED) : List.of(INVENTED))))
         .toList();
   }
 

@@ -53,12 +53,11 @@ class DetectorComparisonTest {
     IntFunction<List<ClassBox>> guess =
         at ->
             objects.stream()
-                .map(
-                    box ->
-                        new ClassBox(
-                            box.classIndex(),
-                            random.nextDouble(),
-                            random.nextDouble() < 0.7 ? box.bounds() : BoundingBox.WHOLE))
+                .map(box ->
+                    new ClassBox(
+                        box.classIndex(),
+                        random.nextDouble(),
+                        random.nextDouble() < 0.7 ? box.bounds() : BoundingBox.WHOLE))
                 .toList();
 
     long clear =

@@ -76,13 +76,12 @@ class FineTuningFindingsTest {
   /** The first 20 of 400 items are cases. */
   private static List<HeldOutPrediction> alarms(int first) {
     return IntStream.range(0, 400)
-        .mapToObj(
-            i ->
-                HeldOutPrediction.of(
-                    Split.TEST,
-                    i,
-                    new double[] {i < 20 ? 1 : 0},
-                    i < first ? new float[] {0.2f, 0.8f} : new float[] {0.8f, 0.2f}))
+        .mapToObj(i ->
+            HeldOutPrediction.of(
+                Split.TEST,
+                i,
+                new double[] {i < 20 ? 1 : 0},
+                i < first ? new float[] {0.2f, 0.8f} : new float[] {0.8f, 0.2f}))
         .toList();
   }
 
@@ -127,13 +126,12 @@ class FineTuningFindingsTest {
 
   private static List<HeldOutPrediction> answers(Split split, int items, int right) {
     return IntStream.range(0, items)
-        .mapToObj(
-            i ->
-                HeldOutPrediction.of(
-                    split,
-                    i,
-                    new double[1],
-                    i < right ? new float[] {0.8f, 0.2f} : new float[] {0.2f, 0.8f}))
+        .mapToObj(i ->
+            HeldOutPrediction.of(
+                split,
+                i,
+                new double[1],
+                i < right ? new float[] {0.8f, 0.2f} : new float[] {0.2f, 0.8f}))
         .toList();
   }
 }

@@ -82,10 +82,9 @@ class FoldAssessmentTest {
         SampleTraining.table(4, 3, SampleTraining.clusters(3, 1)).sizes(0, 50).split(Split.TEST);
 
     try (AssessedTraining run =
-        easy.train(
-            job ->
-                TrainingJob.of(
-                    job.layout(), job.hyperparameters(), job.training(), job.validation(), hard))) {
+        easy.train(job ->
+            TrainingJob.of(
+                job.layout(), job.hyperparameters(), job.training(), job.validation(), hard))) {
       assertThat(run.estimate().items()).isEqualTo(50);
       assertThat(run.estimate().high()).isLessThan(0.85);
       assertThatAllViewsAgree(run.assessment());

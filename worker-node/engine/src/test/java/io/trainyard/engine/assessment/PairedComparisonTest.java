@@ -71,11 +71,9 @@ class PairedComparisonTest {
   void equalModelsAreRarelyToldApartAndABetterOneIsFound(ScoreMetric metric) {
     for (int[] size : new int[][] {{30, 1}, {150, 1}, {200, 20}}) {
       assertThat(
-              trials(
-                  () ->
-                      compare(
-                          drawn(metric, size[0], size[1], 0.2),
-                          drawn(metric, size[0], size[1], 0.2))))
+              trials(() ->
+                  compare(
+                      drawn(metric, size[0], size[1], 0.2), drawn(metric, size[0], size[1], 0.2))))
           .filteredOn(found -> !found.outcome().equals(Improvement.WITHIN_NOISE))
           .hasSizeLessThan(TRIALS / 30);
     }
@@ -153,16 +151,11 @@ class PairedComparisonTest {
     return new StoredPredictions(
         model.metric(),
         model.answers().stream()
-            .map(
-                answer ->
-                    answer.position() < items
-                        ? new Entry(
-                            answer.position(),
-                            answer.group(),
-                            answer.answer(),
-                            answer.answer(),
-                            null)
-                        : answer)
+            .map(answer ->
+                answer.position() < items
+                    ? new Entry(
+                        answer.position(), answer.group(), answer.answer(), answer.answer(), null)
+                    : answer)
             .toList());
   }
 

@@ -41,11 +41,11 @@ class PlantedFaultsTest {
       delimiter = '|',
       textBlock =
           """
-      LEARNING_RATE_TOO_LOW  | 2e-5  | dense 32, relu    | 1  | iteration \\d+, the update ratio of layer \\w+ was only [\\d.]+E-5
-      LEARNING_RATE_TOO_HIGH | 0.4   | dense 32, relu    | 3  | rate of 0.4 is too high.* Use a rate of 0.003
-      DEAD_UNITS             | 0.003 | dense 1, relu     | 6  | iteration \\d+, 100 % of the units of layer relu\\d .* batch norm
-      VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | iteration \\d+, those of layer dense1 were [\\d,]+ times smaller than those of layer dense10
-      """)
+          LEARNING_RATE_TOO_LOW  | 2e-5  | dense 32, relu    | 1  | iteration \\d+, the update ratio of layer \\w+ was only [\\d.]+E-5
+          LEARNING_RATE_TOO_HIGH | 0.4   | dense 32, relu    | 3  | rate of 0.4 is too high.* Use a rate of 0.003
+          DEAD_UNITS             | 0.003 | dense 1, relu     | 6  | iteration \\d+, 100 % of the units of layer relu\\d .* batch norm
+          VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | iteration \\d+, those of layer dense1 were [\\d,]+ times smaller than those of layer dense10
+          """)
   void theFirstFindingNamesTheCauseAndItsRemedyHelps(
       String code, double rate, String block, int blocks, String evidence) throws IOException {
     training.learning(15, rate).with(Map.of("layers", repeated(block, blocks)));
@@ -127,11 +127,9 @@ class PlantedFaultsTest {
             diagnosis.whileTraining().orElse(List.of()).stream()
                 .map(finding -> finding.remedy().steerRequest().orElseThrow())
                 .map(steer -> Objects.requireNonNull(steer.learningRate()))
-                .forEach(
-                    rate ->
-                        requests.add(
-                            new HyperparameterRequest(
-                                SteerableHyperparameter.LEARNING_RATE, rate, 1)));
+                .forEach(rate ->
+                    requests.add(
+                        new HyperparameterRequest(SteerableHyperparameter.LEARNING_RATE, rate, 1)));
           }
           return requests;
         };
@@ -160,11 +158,10 @@ class PlantedFaultsTest {
         .release();
 
     assertThat(List.of(first, second))
-        .allSatisfy(
-            diagnosis ->
-                assertThat(diagnosis.whileTraining().orElseThrow())
-                    .extracting(Finding::code)
-                    .containsExactly("VANISHING_GRADIENTS"));
+        .allSatisfy(diagnosis ->
+            assertThat(diagnosis.whileTraining().orElseThrow())
+                .extracting(Finding::code)
+                .containsExactly("VANISHING_GRADIENTS"));
   }
 
   @Test

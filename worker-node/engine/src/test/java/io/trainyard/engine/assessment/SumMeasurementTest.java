@@ -46,13 +46,9 @@ class SumMeasurementTest {
     IntStream.range(0, 1000).mapToDouble(amounts).forEach(measurement::add);
     List<NumberPrediction> answers =
         IntStream.range(0, heldOut)
-            .mapToObj(
-                row ->
-                    new NumberPrediction(
-                        new ItemPosition(Split.TEST, row),
-                        amounts.applyAsDouble(row),
-                        predicted,
-                        0))
+            .mapToObj(row ->
+                new NumberPrediction(
+                    new ItemPosition(Split.TEST, row), amounts.applyAsDouble(row), predicted, 0))
             .toList();
     return ERRORS.withSums(measurement.sums(answers, false, leftOut)).sentence();
   }
@@ -129,9 +125,8 @@ class SumMeasurementTest {
   void expectedValuesOfAmountsWithRefundsAreShiftedToTheirMean() {
     List<HeldOutPrediction> low =
         DoubleStream.of(0, 0, 0, -400, 900)
-            .mapToObj(
-                amount ->
-                    HeldOutPrediction.of(Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
+            .mapToObj(amount ->
+                HeldOutPrediction.of(Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
             .toList();
     Calibration balanced = RegressionTarget.of(SIGNED, Sums.EXPECTED).calibrate(low);
 

@@ -29,12 +29,11 @@ class ThresholdedAssessmentTest {
   /** Item i has a risk of (i + 0.5) / 1000. Of the 300, each fifth from 200 on is ill. */
   private final List<ScoredPrediction> judged =
       IntStream.range(0, 300)
-          .mapToObj(
-              i ->
-                  JUDGE.score(
-                      new ItemPosition(Split.TEST, i),
-                      new double[] {i >= 200 && i % 5 == 0 ? 1 : 0},
-                      new float[] {1 - (i + 0.5f) / 1000, (i + 0.5f) / 1000}))
+          .mapToObj(i ->
+              JUDGE.score(
+                  new ItemPosition(Split.TEST, i),
+                  new double[] {i >= 200 && i % 5 == 0 ? 1 : 0},
+                  new float[] {1 - (i + 0.5f) / 1000, (i + 0.5f) / 1000}))
           .toList();
 
   private final Estimate estimate =
@@ -60,14 +59,13 @@ class ThresholdedAssessmentTest {
         new StoredPredictions(
             ScoreMetric.ACCURACY,
             judged.stream()
-                .map(
-                    item ->
-                        new StoredPredictions.Entry(
-                            0,
-                            0,
-                            item.labelValues(),
-                            item.predictedValues(),
-                            probabilities ? (ScoredPrediction.ClassPrediction) item : null))
+                .map(item ->
+                    new StoredPredictions.Entry(
+                        0,
+                        0,
+                        item.labelValues(),
+                        item.predictedValues(),
+                        probabilities ? (ScoredPrediction.ClassPrediction) item : null))
                 .toList());
     return new ThresholdedAssessment(
             stored, Optional.of(StoredPredictions.read(answers.bytes())), threshold)

@@ -137,7 +137,7 @@ class ContinuedBestTest {
   }
 
   private TrainingSnapshot last() {
-    return states.get(states.size() - 1);
+    return states.getLast();
   }
 
   /** Collects each state that could be saved, after it has gone through a checkpoint file. */

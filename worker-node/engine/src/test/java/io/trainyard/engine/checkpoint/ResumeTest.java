@@ -143,13 +143,12 @@ class ResumeTest {
         job,
         Optional.empty(),
         steering,
-        steering.at(
-            (phase, training, asked) -> {
-              if (training.progress().iteration() == 6 && kept[0] == null) {
-                kept[0] = bytes(crashed, job, training);
-              }
-              return training.progress().iteration() == 13;
-            }));
+        steering.at((phase, training, asked) -> {
+          if (training.progress().iteration() == 6 && kept[0] == null) {
+            kept[0] = bytes(crashed, job, training);
+          }
+          return training.progress().iteration() == 13;
+        }));
     TrainingOutcome.Finished resumed =
         (TrainingOutcome.Finished)
             crashed.runAttempt(

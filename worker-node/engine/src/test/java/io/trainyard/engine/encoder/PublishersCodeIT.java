@@ -160,11 +160,10 @@ class PublishersCodeIT {
             .toList();
     List<ItemContent> items =
         IntStream.range(0, 4)
-            .mapToObj(
-                row ->
-                    new ItemContent(
-                        Arrays.copyOf(new float[] {row}, columns),
-                        texts.stream().map(column -> column.get(row)).toList()))
+            .mapToObj(row ->
+                new ItemContent(
+                    Arrays.copyOf(new float[] {row}, columns),
+                    texts.stream().map(column -> column.get(row)).toList()))
             .toList();
     compareGradients(
         new TextEmbedding(Optional.of(encoder), SampleItems.table(columns)),

@@ -34,10 +34,8 @@ class ChosenNetworksTest {
   static Stream<Arguments> randomHyperparameters() {
     SplittableRandom random = new SplittableRandom(4);
     return Stream.of(ModelType.values())
-        .flatMap(
-            model ->
-                Stream.generate(() -> Arguments.of(model, random(random, model)))
-                    .limit(FOR_EACH_TYPE));
+        .flatMap(model ->
+            Stream.generate(() -> Arguments.of(model, random(random, model))).limit(FOR_EACH_TYPE));
   }
 
   private static Hyperparameters random(SplittableRandom random, ModelType model) {

@@ -49,15 +49,12 @@ class DetectionNetworkTest {
     Batch batch = RandomBatches.batch(network, 3, 1);
     DoubleStream labels =
         IntStream.range(0, 3)
-            .mapToObj(
-                item ->
-                    new ClassBox(
-                        item % 2, 1, new BoundingBox(0.2 * item, 0.1, 0.2 * item + 0.5, 0.7)))
-            .flatMapToDouble(
-                box ->
-                    Arrays.stream(
-                        new PictureBoxes(BoundingBox.WHOLE, List.of(box), List.of())
-                            .toLabel(PictureBoxes.valuesFor(1))));
+            .mapToObj(item ->
+                new ClassBox(item % 2, 1, new BoundingBox(0.2 * item, 0.1, 0.2 * item + 0.5, 0.7)))
+            .flatMapToDouble(box ->
+                Arrays.stream(
+                    new PictureBoxes(BoundingBox.WHOLE, List.of(box), List.of())
+                        .toLabel(PictureBoxes.valuesFor(1))));
     double[] values = labels.toArray();
     ChunkCodec codec =
         ChunkCodec.of(

@@ -42,10 +42,9 @@ class HeapModelTest {
     List<CompletableFuture<float[]>> atOnce =
         items.stream()
             .limit(40)
-            .map(
-                item ->
-                    CompletableFuture.supplyAsync(
-                        () -> served.predict(List.of(item))[0], task -> new Thread(task).start()))
+            .map(item ->
+                CompletableFuture.supplyAsync(
+                    () -> served.predict(List.of(item))[0], task -> new Thread(task).start()))
             .toList();
     assertThat(atOnce.stream().map(CompletableFuture::join).toArray(float[][]::new))
         .isDeepEqualTo(Arrays.copyOf(expected, atOnce.size()));

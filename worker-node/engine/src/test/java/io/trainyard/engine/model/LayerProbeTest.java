@@ -50,7 +50,7 @@ class LayerProbeTest {
         .containsExactlyElementsOf(
             fast.layout().rows(settings).views().stream().map(LayerView::name).toList());
     assertThat(actual).allMatch(layer -> layer.activationDeviation() != null);
-    assertThat(actual.get(actual.size() - 1).gradient()).isPositive();
+    assertThat(actual.getLast().gradient()).isPositive();
     assertClose(actual, expected, "updateRatio");
     assertSameOutputs(fast, slow);
   }
@@ -106,9 +106,8 @@ class LayerProbeTest {
     Map<String, float[]> actual = outputs(fast);
     Map<String, float[]> expected = outputs(slow);
     assertThat(actual.keySet()).isEqualTo(expected.keySet());
-    actual.forEach(
-        (name, values) ->
-            assertThat(values).as(name).containsExactly(expected.get(name), within(1e-3f)));
+    actual.forEach((name, values) ->
+        assertThat(values).as(name).containsExactly(expected.get(name), within(1e-3f)));
   }
 
   @Test
@@ -230,7 +229,7 @@ class LayerProbeTest {
     for (int step = 0; step < 6; step++) {
       plain.trainStep(sparseBatch(plain, 48, step));
       if (step % 2 == 0) {
-        var unused = measured.measure(sparseBatch(measured, 32, 99));
+        var _ = measured.measure(sparseBatch(measured, 32, 99));
       }
       measured.trainStep(sparseBatch(measured, 48, step));
     }

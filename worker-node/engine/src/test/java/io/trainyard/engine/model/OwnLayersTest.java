@@ -71,12 +71,12 @@ class OwnLayersTest {
       delimiter = '|',
       textBlock =
           """
-      CNN  | whiten, relu, conv 17, maxpool, batchnorm, tanh, conv 8, globalavgpool | muon  | 0
-      CNN  | conv 40, tanh, residual(conv 9 stride 2, batchnorm), globalavgpool     | muon  | 0.05
-      CNN  | conv 9 padding 0, relu, maxpool 2, dense 7                             | muon  | 0
-      MLP  | dense 64, tanh, dense 100, tanh                                        | muon  | 0.05
-      LSTM | lstm 9, dense 5                                                        | sgd   | 0.05
-      """)
+          CNN  | whiten, relu, conv 17, maxpool, batchnorm, tanh, conv 8, globalavgpool | muon  | 0
+          CNN  | conv 40, tanh, residual(conv 9 stride 2, batchnorm), globalavgpool     | muon  | 0.05
+          CNN  | conv 9 padding 0, relu, maxpool 2, dense 7                             | muon  | 0
+          MLP  | dense 64, tanh, dense 100, tanh                                        | muon  | 0.05
+          LSTM | lstm 9, dense 5                                                        | sgd   | 0.05
+          """)
   void clipsAndOrthogonalizesLikeTheReference(
       ModelType model, String layers, String optimizer, double clipNorm) {
     RandomNetwork network = new RandomNetwork(model, ItemShape.of(8, 7, 3), layers);
@@ -102,13 +102,13 @@ class OwnLayersTest {
       delimiter = '|',
       textBlock =
           """
-      tabular   | MLP  | 7    | residual(batchnorm, dense 9, gelu), relu, residual(dense 9)
-      tabular   | MLP  | 7    | gelu, batchnorm, dense 5
-      tabular   | MLP  | 300  | residual(dense 9, relu, dense 300)
-      recording | MLP  | 40   | residual(dense 9, batchnorm), selu
-      recording | LSTM | 2x90 | globalmaxpool, residual(dense 9, batchnorm)
-      recording | LSTM | 2x90 | relu, tanh, lstm 9, dense 5
-      """)
+          tabular   | MLP  | 7    | residual(batchnorm, dense 9, gelu), relu, residual(dense 9)
+          tabular   | MLP  | 7    | gelu, batchnorm, dense 5
+          tabular   | MLP  | 300  | residual(dense 9, relu, dense 300)
+          recording | MLP  | 40   | residual(dense 9, batchnorm), selu
+          recording | LSTM | 2x90 | globalmaxpool, residual(dense 9, batchnorm)
+          recording | LSTM | 2x90 | relu, tanh, lstm 9, dense 5
+          """)
   void followsTheFrontLayersOfARecipe(String recipe, ModelType model, String shape, String layers) {
     ItemShape item = new ItemShape(Stream.of(shape.split("x", -1)).map(Integer::valueOf).toList());
     boolean tabular = recipe.equals("tabular");

@@ -32,10 +32,9 @@ class SeveralNetworksTest {
   void predictsTheMeanOfItsNetworks() {
     double[] alone =
         model.networks().stream()
-            .mapToDouble(
-                network ->
-                    TestModels.predict(
-                        new TrainedModel(List.of(network), model.provenance()), ITEMS)[1][4])
+            .mapToDouble(network ->
+                TestModels.predict(new TrainedModel(List.of(network), model.provenance()), ITEMS)[
+                    1][4])
             .toArray();
 
     assertThat(alone).doesNotHaveDuplicates();

@@ -71,20 +71,20 @@ class NetworkDescriptionTest {
       delimiter = '|',
       textBlock =
           """
-      CNN  | 32  | dense 9, conv 8                      | NEEDS_PICTURE       | 2
-      MLP  | 32  | maxpool 2                            | NEEDS_PICTURE       | 1
-      CNN  | 32  | conv 8, lstm 8                       | NEEDS_STEPS         | 2
-      LSTM | 32  | relu, batchnorm                      | GETS_STEPS          | 2
-      LSTM | 32  | relu                                 | GETS_STEPS          | 2
-      CNN  | 4   | maxpool, residual(conv 3, maxpool 3) | INPUT_TOO_SMALL     | 4
-      CNN  | 32  | relu, whiten                         | MUST_BE_FIRST       | 2
-      CNN  | 32  | relu, residual(conv 8 padding 0)     | SHORTCUT            | 2
-      CNN  | 20  | conv 8, residual(conv 8 4x4, relu)   | EVEN_IN_BLOCK       | 3
-      CNN  | 7   | residual(relu, conv 8 2x2 stride 2)  | EVEN_IN_BLOCK       | 3
-      CNN  | 20  | residual(conv 8 4x4 stride 2, conv 8 padding 0) | SHORTCUT | 1
-      CNN  | 32  | conv 64, relu, dense 4096            | TOO_MANY_PARAMETERS | 3
-      CNN  | 256 | conv 8, relu, conv 512               | TOO_MUCH_MEMORY     | 3
-      """)
+          CNN  | 32  | dense 9, conv 8                      | NEEDS_PICTURE       | 2
+          MLP  | 32  | maxpool 2                            | NEEDS_PICTURE       | 1
+          CNN  | 32  | conv 8, lstm 8                       | NEEDS_STEPS         | 2
+          LSTM | 32  | relu, batchnorm                      | GETS_STEPS          | 2
+          LSTM | 32  | relu                                 | GETS_STEPS          | 2
+          CNN  | 4   | maxpool, residual(conv 3, maxpool 3) | INPUT_TOO_SMALL     | 4
+          CNN  | 32  | relu, whiten                         | MUST_BE_FIRST       | 2
+          CNN  | 32  | relu, residual(conv 8 padding 0)     | SHORTCUT            | 2
+          CNN  | 20  | conv 8, residual(conv 8 4x4, relu)   | EVEN_IN_BLOCK       | 3
+          CNN  | 7   | residual(relu, conv 8 2x2 stride 2)  | EVEN_IN_BLOCK       | 3
+          CNN  | 20  | residual(conv 8 4x4 stride 2, conv 8 padding 0) | SHORTCUT | 1
+          CNN  | 32  | conv 64, relu, dense 4096            | TOO_MANY_PARAMETERS | 3
+          CNN  | 256 | conv 8, relu, conv 512               | TOO_MUCH_MEMORY     | 3
+          """)
   void namesTheLayerThatDoesNotFit(
       ModelType model, int side, String layers, LayerFault fault, int number) {
     assertFault(

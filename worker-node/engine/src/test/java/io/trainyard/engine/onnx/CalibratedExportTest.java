@@ -182,7 +182,7 @@ class CalibratedExportTest {
         "{'prototypes':{'view':{'type':'other'},'means':[1],'limit':1}}"
       })
   void aFileWithAnImpossibleSummaryIsRefused(String json) throws IOException {
-    var unused = tableModel();
+    var _ = tableModel();
     Path file = folder.resolve("model.zip");
     try (FileSystem zip = FileSystems.newFileSystem(file)) {
       Files.writeString(zip.getPath("familiarity.json"), json.replace('\'', '"'));

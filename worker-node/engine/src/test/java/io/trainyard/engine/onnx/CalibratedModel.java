@@ -45,10 +45,9 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
       throws IOException {
     List<TrainedModel> members =
         LongStream.of(1, 2)
-            .mapToObj(
-                seed ->
-                    TrainedSamples.train(
-                        type, shape, 2, preparation, Hyperparameters.of(1, 16, 0.001, seed)))
+            .mapToObj(seed ->
+                TrainedSamples.train(
+                    type, shape, 2, preparation, Hyperparameters.of(1, 16, 0.001, seed)))
             .toList();
     ModelProvenance provenance = members.get(0).provenance();
     TrainedModel both =

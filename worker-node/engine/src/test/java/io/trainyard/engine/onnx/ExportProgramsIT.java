@@ -82,11 +82,10 @@ class ExportProgramsIT {
   void forARow(int width) throws Exception {
     List<InputColumn> columns =
         IntStream.range(0, width)
-            .<InputColumn>mapToObj(
-                i ->
-                    i % 2 == 0
-                        ? TableSample.number("Größe " + i, i, 1)
-                        : TableSample.category("`${a}` " + i, "\"a\"", "b\nß"))
+            .<InputColumn>mapToObj(i ->
+                i % 2 == 0
+                    ? TableSample.number("Größe " + i, i, 1)
+                    : TableSample.category("`${a}` " + i, "\"a\"", "b\nß"))
             .toList();
     TableSample table = TableSample.ofExample(columns);
     TrainedModel model = table.train();

@@ -137,10 +137,9 @@ class NumberModelTest {
     ByteBuffer raw = ByteBuffer.allocate(count * (Short.BYTES + Float.BYTES));
     random
         .doubles(count, -2, 2)
-        .forEach(
-            size ->
-                raw.putShort((short) PRICE.levels().levelOf(price(size, random)))
-                    .putFloat((float) size));
+        .forEach(size ->
+            raw.putShort((short) PRICE.levels().levelOf(price(size, random)))
+                .putFloat((float) size));
     return new InMemorySplitData(
         List.of(
             ChunkCodec.of(
@@ -172,12 +171,11 @@ class NumberModelTest {
     long inside =
         random
             .doubles(1000, -2, 2)
-            .filter(
-                size -> {
-                  double price = price(size, random);
-                  PredictedNumber range = predict(stored, size);
-                  return range.low() <= price && price <= range.high();
-                })
+            .filter(size -> {
+              double price = price(size, random);
+              PredictedNumber range = predict(stored, size);
+              return range.low() <= price && price <= range.high();
+            })
             .count();
 
     assertThat(inside).isBetween(850L, 950L);

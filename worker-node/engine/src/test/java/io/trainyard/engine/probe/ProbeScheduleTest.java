@@ -67,19 +67,18 @@ class ProbeScheduleTest {
     return new NetworkSample(
         Integer.MAX_VALUE,
         rows.views().stream()
-            .map(
-                row ->
-                    row.parameters() > 0
-                        ? new LayerStatistics(
-                            row.name(),
-                            -LONG_FIGURE,
-                            -LONG_FIGURE,
-                            LONG_FIGURE,
-                            -LONG_FIGURE,
-                            null,
-                            weights)
-                        : new LayerStatistics(
-                            row.name(), null, null, LONG_FIGURE, -LONG_FIGURE, 1.23e-4, null))
+            .map(row ->
+                row.parameters() > 0
+                    ? new LayerStatistics(
+                        row.name(),
+                        -LONG_FIGURE,
+                        -LONG_FIGURE,
+                        LONG_FIGURE,
+                        -LONG_FIGURE,
+                        null,
+                        weights)
+                    : new LayerStatistics(
+                        row.name(), null, null, LONG_FIGURE, -LONG_FIGURE, 1.23e-4, null))
             .toList());
   }
 }

@@ -107,17 +107,16 @@ class MultiLabelTargetTest {
     Random random = new Random(2);
     List<HeldOutPrediction> answers =
         IntStream.range(0, 4000)
-            .mapToObj(
-                item -> {
-                  double odds = 1.5 * random.nextGaussian();
-                  int red = random.nextDouble() < PlattScaling.sigmoid(odds) ? 1 : 0;
-                  return held(
-                      Split.TRAINING,
-                      red,
-                      item == 0 ? 1 : 0,
-                      (float) PlattScaling.sigmoid(2 * odds),
-                      0);
-                })
+            .mapToObj(item -> {
+              double odds = 1.5 * random.nextGaussian();
+              int red = random.nextDouble() < PlattScaling.sigmoid(odds) ? 1 : 0;
+              return held(
+                  Split.TRAINING,
+                  red,
+                  item == 0 ? 1 : 0,
+                  (float) PlattScaling.sigmoid(2 * odds),
+                  0);
+            })
             .toList();
 
     Calibration fitted = TWO.calibrate(answers);

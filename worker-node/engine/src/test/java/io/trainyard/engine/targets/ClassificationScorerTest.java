@@ -49,16 +49,15 @@ class ClassificationScorerTest {
     Random random = new Random(1);
     double noise = (double) flipped / ITEMS;
     return IntStream.range(0, ITEMS)
-        .mapToObj(
-            i -> {
-              double chance = 1 / (1 + Math.exp(-bias - separation * random.nextGaussian()));
-              boolean yes = (random.nextDouble() < chance) != isFlipped(i, flipped);
-              float answer = (float) (noise + (1 - 2 * noise) * chance);
-              return JUDGE.score(
-                  new ItemPosition(Split.TEST, i),
-                  new double[] {yes ? 1 : 0},
-                  new float[] {1 - answer, answer});
-            })
+        .mapToObj(i -> {
+          double chance = 1 / (1 + Math.exp(-bias - separation * random.nextGaussian()));
+          boolean yes = (random.nextDouble() < chance) != isFlipped(i, flipped);
+          float answer = (float) (noise + (1 - 2 * noise) * chance);
+          return JUDGE.score(
+              new ItemPosition(Split.TEST, i),
+              new double[] {yes ? 1 : 0},
+              new float[] {1 - answer, answer});
+        })
         .toList();
   }
 }

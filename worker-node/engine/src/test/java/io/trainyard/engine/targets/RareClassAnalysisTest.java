@@ -67,14 +67,13 @@ class RareClassAnalysisTest {
         answers(1, -3.5, 1.2).stream().map(ScoredPrediction.ClassPrediction.class::cast).toList();
     List<ScoredPrediction.ClassPrediction> swapped =
         answers.stream()
-            .map(
-                answer ->
-                    new ScoredPrediction.ClassPrediction(
-                        answer.position(),
-                        1 - answer.actual(),
-                        answer.predicted(),
-                        answer.ofPredicted(),
-                        1 - answer.ofActual()))
+            .map(answer ->
+                new ScoredPrediction.ClassPrediction(
+                    answer.position(),
+                    1 - answer.actual(),
+                    answer.predicted(),
+                    answer.ofPredicted(),
+                    1 - answer.ofActual()))
             .toList();
 
     assertThat(new RocAnalysis(swapped).proposedThreshold())

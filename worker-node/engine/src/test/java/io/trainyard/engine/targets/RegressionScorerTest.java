@@ -33,12 +33,11 @@ class RegressionScorerTest {
     float[] median = {-10};
     List<ScoredPrediction> answers =
         IntStream.range(0, 500)
-            .mapToObj(
-                i ->
-                    JUDGE.score(
-                        new ItemPosition(Split.TEST, i),
-                        new double[] {i == 0 ? 5000 : 50 * Math.exp(-i / 20.0)},
-                        median))
+            .mapToObj(i ->
+                JUDGE.score(
+                    new ItemPosition(Split.TEST, i),
+                    new double[] {i == 0 ? 5000 : 50 * Math.exp(-i / 20.0)},
+                    median))
             .toList();
 
     assertThat(JUDGE.doubtfulLabels(answers, answers)).containsExactly(answers.get(0));

@@ -73,14 +73,13 @@ record BenchmarkDataset(
   private static Optional<IdxFilePaths> idxFiles(Path folder) throws IOException {
     List<Path> files = filesIn(folder);
     return find(files, "train-images")
-        .map(
-            images ->
-                new IdxFilePaths(
-                    images,
-                    find(files, "train-labels").orElseThrow(),
-                    find(files, "t10k-images").orElse(null),
-                    find(files, "t10k-labels").orElse(null),
-                    ""));
+        .map(images ->
+            new IdxFilePaths(
+                images,
+                find(files, "train-labels").orElseThrow(),
+                find(files, "t10k-images").orElse(null),
+                find(files, "t10k-labels").orElse(null),
+                ""));
   }
 
   private static Optional<Path> find(List<Path> files, String start) {

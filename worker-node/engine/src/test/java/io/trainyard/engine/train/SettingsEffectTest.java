@@ -42,7 +42,7 @@ class SettingsEffectTest {
 
     assertThat(cosine).hasSameSizeAs(constant);
     assertThat(cosine.get(0)).isEqualTo(constant.get(0));
-    assertThat(cosine.get(cosine.size() - 1)).isLessThan(0.05 * constant.get(cosine.size() - 1));
+    assertThat(cosine.getLast()).isLessThan(0.05 * constant.get(cosine.size() - 1));
   }
 
   @Test

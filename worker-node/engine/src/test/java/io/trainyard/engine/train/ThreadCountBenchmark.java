@@ -39,14 +39,13 @@ final class ThreadCountBenchmark {
       Arrays.stream(THREADS).forEach(count -> fastest.merge(count, time(job, count), Math::min));
     }
     double alone = fastest.getOrDefault(1, Double.NaN);
-    fastest.forEach(
-        (count, seconds) ->
-            System.out.printf(
-                Locale.ROOT,
-                "%d threads: %.2f s, %.2f times as fast%n",
-                count,
-                seconds,
-                alone / seconds));
+    fastest.forEach((count, seconds) ->
+        System.out.printf(
+            Locale.ROOT,
+            "%d threads: %.2f s, %.2f times as fast%n",
+            count,
+            seconds,
+            alone / seconds));
   }
 
   private static double time(TrainingJob job, int count) {

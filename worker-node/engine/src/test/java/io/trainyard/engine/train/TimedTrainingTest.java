@@ -259,6 +259,6 @@ class TimedTrainingTest {
   }
 
   private static <T> T last(List<T> all) {
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 }

@@ -40,12 +40,11 @@ class TrainerTest {
         .extracting(IterationReport::iteration)
         .isEqualTo(listener.steps);
     assertThat(listener.iterations)
-        .allSatisfy(
-            report -> {
-              assertThat(report.totalIterations()).isEqualTo(16);
-              assertThat(report.loss()).isFinite();
-              assertThat(report.itemsPerSecond()).isPositive();
-            });
+        .allSatisfy(report -> {
+          assertThat(report.totalIterations()).isEqualTo(16);
+          assertThat(report.loss()).isFinite();
+          assertThat(report.itemsPerSecond()).isPositive();
+        });
     assertThat(listener.epochs).hasSize(2);
     assertThat(listener.epochs.get(1).validation().orElseThrow().items()).isEqualTo(60);
     assertThat(listener.trainingPhases)

@@ -109,7 +109,7 @@ class TunedTrainingIT {
       TestModels.write(TrainedModel.ofParameters(RUN, trained), file);
       assertThat(ModelFile.check(file)).isEqualTo(RUN);
       assertThat(ModelFile.readState(file, 0).parameters()).isEqualTo(trained);
-      byte[] last = checkpoints.get(checkpoints.size() - 1);
+      byte[] last = checkpoints.getLast();
       assertAnswers(ModelFile.readToServe(file), whole.heldOut().get(0));
       assertAnswers(
           CheckpointFile.readForPrediction(new ByteArrayInputStream(last), last.length),
@@ -154,11 +154,10 @@ class TunedTrainingIT {
     int[] all = IntStream.range(0, 8).toArray();
     // Three training, two validation and three test items. A helper has no validation items.
     try (TunableEncoder owner =
-            open(
-                at -> {
-                  computed.add(at);
-                  return item(at);
-                });
+            open(at -> {
+              computed.add(at);
+              return item(at);
+            });
         TunableEncoder helper = open(at -> item(at < 3 ? at : at + 2))) {
       float[] parameters =
           owner
@@ -167,11 +166,8 @@ class TunedTrainingIT {
       FinalItems ofHelper = new FinalItems(helper, 3, 3, 2);
       owner.setParameters(parameters);
       new FinalItems(owner, 5, 3, 2)
-          .takeFrom(
-              index ->
-                  index == 0
-                      ? Optional.empty()
-                      : Optional.of(ofHelper.evaluate(parameters, index, 1)));
+          .takeFrom(index ->
+              index == 0 ? Optional.empty() : Optional.of(ofHelper.evaluate(parameters, index, 1)));
 
       float[][] helped = owner.evaluate(all);
 
@@ -197,11 +193,10 @@ class TunedTrainingIT {
     assertThat(layers)
         .filteredOn(layer -> layer.weights() != null)
         .hasSize(8)
-        .allSatisfy(
-            layer -> {
-              assertThat(layer.gradient()).isPositive();
-              assertThat(layer.updateRatio()).isPositive();
-            });
+        .allSatisfy(layer -> {
+          assertThat(layer.gradient()).isPositive();
+          assertThat(layer.updateRatio()).isPositive();
+        });
     assertThat(layers.get(7).activationMean()).isPositive();
   }
 

@@ -87,7 +87,7 @@ public final class ChunkGarbageCollector {
     orphans.removeAll(catalog.chunksOfLostDatasets());
     for (String orphan : orphans) {
       blobs.remove(orphan);
-      var unused = cache.evict(orphan);
+      var _ = cache.evict(orphan);
     }
     log.atInfo()
         .addKeyValue("removed", orphans.size())

@@ -187,20 +187,19 @@ public final class DatasetPublisher {
     all.stream()
         .filter(row -> row.view().hasName(name) && !row.view().id().equals(id))
         .findFirst()
-        .ifPresent(
-            owner -> {
-              String content =
-                  owner.sources().stream()
-                          .anyMatch(source -> UploadDigest.isOtherReading(source, sourceDigest))
-                      ? "an older version of Trainyard made from the same files in another way"
-                      : "holds other data";
-              throw new TrainyardException(
-                      ErrorCode.NAME_TAKEN,
-                      "The name %s belongs to dataset %.12s, which %s. "
-                              .formatted(name, owner.view().id(), content)
-                          + "Choose another, or remove that one.")
-                  .withReason(ReasonCode.NAME_TAKEN, name);
-            });
+        .ifPresent(owner -> {
+          String content =
+              owner.sources().stream()
+                      .anyMatch(source -> UploadDigest.isOtherReading(source, sourceDigest))
+                  ? "an older version of Trainyard made from the same files in another way"
+                  : "holds other data";
+          throw new TrainyardException(
+                  ErrorCode.NAME_TAKEN,
+                  "The name %s belongs to dataset %.12s, which %s. "
+                          .formatted(name, owner.view().id(), content)
+                      + "Choose another, or remove that one.")
+              .withReason(ReasonCode.NAME_TAKEN, name);
+        });
   }
 
   DatasetView view(

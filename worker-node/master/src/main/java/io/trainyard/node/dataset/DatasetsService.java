@@ -357,16 +357,15 @@ public final class DatasetsService implements Datasets {
   }
 
   private void removeData(DatasetView view) {
-    collector.withRemovalLock(
-        () -> {
-          new VersionChains(catalog.list()).checkRemovable(view);
-          List<String> chunks =
-              catalog.intactManifest(view.id()).map(DatasetManifest::blobs).orElse(List.of());
-          // Deletes the row first, so that every dataset in the list is complete.
-          table.remove(view.id());
-          blobs.remove(view.id());
-          collector.tryCollect(chunks);
-        });
+    collector.withRemovalLock(() -> {
+      new VersionChains(catalog.list()).checkRemovable(view);
+      List<String> chunks =
+          catalog.intactManifest(view.id()).map(DatasetManifest::blobs).orElse(List.of());
+      // Deletes the row first, so that every dataset in the list is complete.
+      table.remove(view.id());
+      blobs.remove(view.id());
+      collector.tryCollect(chunks);
+    });
   }
 
   /** Runs work that deletes chunks while no dataset is being stored; throws BUSY after a while. */

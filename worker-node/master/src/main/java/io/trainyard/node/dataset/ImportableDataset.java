@@ -78,10 +78,9 @@ public record ImportableDataset(
     try {
       DatasetManifest read = Json.readStrict(manifest, DatasetManifest.class);
       Complete.lacks(read)
-          .ifPresent(
-              field -> {
-                throw invalid("it has no " + field, null);
-              });
+          .ifPresent(field -> {
+            throw invalid("it has no " + field, null);
+          });
       String id = Checksums.sha256(ByteBuffer.wrap(Json.bytes(read)));
       require(id.equals(expectedId), "the hash of its manifest is not its id");
       checkManifest(read);
@@ -163,7 +162,7 @@ public record ImportableDataset(
       String id = entry.getKey();
       int times = entry.getValue();
       Chunk chunk = codec.unpack(chunks.apply(id));
-      boolean last = times == 1 && id.equals(split.chunks().get(split.chunks().size() - 1));
+      boolean last = times == 1 && id.equals(split.chunks().getLast());
       // The position of an item follows from its number, so only the last chunk may have fewer
       // items.
       require(last || chunk.items() == codec.itemsPerChunk(), "a chunk is not full");

@@ -66,9 +66,8 @@ public final class ItemIndex {
   }
 
   private void addWithText(Predicate<String> wanted, BitSet found) throws IOException {
-    items.forEachOrigin(
-        (at, origin) ->
-            found.set(at, wanted.test(origin.file()) || origin.cells().stream().anyMatch(wanted)));
+    items.forEachOrigin((at, origin) ->
+        found.set(at, wanted.test(origin.file()) || origin.cells().stream().anyMatch(wanted)));
     // An origin has only the beginning of a text.
     if (items.count() > 0 && !items.texts(0).isEmpty()) {
       IntStream.range(0, items.count())
@@ -81,10 +80,9 @@ public final class ItemIndex {
   public int position(Place place) {
     return Stream.of(Split.values())
         .filter(split -> split.name().equalsIgnoreCase(place.split()))
-        .filter(
-            split ->
-                place.index() >= 0
-                    && place.index() < SplitChunks.of(items.manifest(), split).split().items())
+        .filter(split ->
+            place.index() >= 0
+                && place.index() < SplitChunks.of(items.manifest(), split).split().items())
         .mapToInt(split -> items.history().position(split, place.index()))
         .findFirst()
         .orElse(-1);

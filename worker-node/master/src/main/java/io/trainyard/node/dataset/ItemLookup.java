@@ -40,10 +40,9 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
     TreeSet<Long> ascending = new TreeSet<>(positions);
     Map<Long, ItemOrigin> origins = origins(ascending);
     Latest<Chunk> read =
-        new Latest<>(
-            number ->
-                CachedChunkSource.codecOf(manifest)
-                    .unpack(blobs.apply(chunks.split().chunks().get(number))));
+        new Latest<>(number ->
+            CachedChunkSource.codecOf(manifest)
+                .unpack(blobs.apply(chunks.split().chunks().get(number))));
     Map<Long, ItemSample> samples = new HashMap<>();
     for (long position : ascending) {
       Chunk chunk = read.get((int) (position / chunks.itemsPerChunk()));

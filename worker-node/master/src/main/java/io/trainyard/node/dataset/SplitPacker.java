@@ -49,9 +49,8 @@ public final class SplitPacker {
   public List<DatasetSplit> splits(List<BlobRecord> chunks) {
     List<String> ids = chunks.stream().map(BlobRecord::id).toList();
     return packedSplits.stream()
-        .map(
-            split ->
-                new DatasetSplit(split.items(), List.copyOf(ids.subList(split.from(), split.to()))))
+        .map(split ->
+            new DatasetSplit(split.items(), List.copyOf(ids.subList(split.from(), split.to()))))
         .toList();
   }
 }

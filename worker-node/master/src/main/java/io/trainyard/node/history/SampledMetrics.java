@@ -89,18 +89,17 @@ public record SampledMetrics(
   private MetricSample readStored(String runId) {
     return store
         .sample(runId)
-        .map(
-            bytes -> {
-              try {
-                return MetricSample.read(bytes, MAX_POINTS);
-              } catch (IOException e) {
-                LOG.atInfo()
-                    .addKeyValue("runId", runId)
-                    .setCause(e)
-                    .log("A sample of metrics is unreadable and will be replaced");
-                return new MetricSample(MAX_POINTS);
-              }
-            })
+        .map(bytes -> {
+          try {
+            return MetricSample.read(bytes, MAX_POINTS);
+          } catch (IOException e) {
+            LOG.atInfo()
+                .addKeyValue("runId", runId)
+                .setCause(e)
+                .log("A sample of metrics is unreadable and will be replaced");
+            return new MetricSample(MAX_POINTS);
+          }
+        })
         .orElseGet(() -> new MetricSample(MAX_POINTS));
   }
 
@@ -123,7 +122,7 @@ public record SampledMetrics(
 
   public void update(String runId) {
     try {
-      var unused = current(runId);
+      var _ = current(runId);
     } catch (TrainyardException e) {
       LOG.atDebug()
           .addKeyValue("runId", runId)

@@ -120,7 +120,7 @@ public final class TelemetryArchiver implements AutoCloseable {
       return;
     }
     reader.wakeup();
-    var unused = ExecutorShutdown.await(thread, CLOSE_TIMEOUT);
+    var _ = ExecutorShutdown.await(thread, CLOSE_TIMEOUT);
   }
 
   private void run() {

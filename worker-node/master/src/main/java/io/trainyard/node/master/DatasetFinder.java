@@ -42,12 +42,11 @@ record DatasetFinder(Datasets datasets) {
     Map<String, Boolean> symmetric = new ConcurrentHashMap<>();
     return datasets
         .planned(ref)
-        .map(
-            plan ->
-                new TrainingData(
-                    plan.view(),
-                    plan.manifest(),
-                    () -> symmetric.computeIfAbsent(ref, datasets::isMirrorSymmetric)))
+        .map(plan ->
+            new TrainingData(
+                plan.view(),
+                plan.manifest(),
+                () -> symmetric.computeIfAbsent(ref, datasets::isMirrorSymmetric)))
         .orElseGet(() -> require(ref));
   }
 
@@ -92,10 +91,9 @@ record DatasetFinder(Datasets datasets) {
     found.check(run);
     found
         .stored()
-        .ifPresent(
-            data ->
-                data.requiredEmbedding(run)
-                    .ifPresent(embedding -> datasets.checkRoomFor(data.manifest(), embedding)));
+        .ifPresent(data ->
+            data.requiredEmbedding(run)
+                .ifPresent(embedding -> datasets.checkRoomFor(data.manifest(), embedding)));
   }
 
   /** Returns what MNIST will be once it is stored, so that runs that wait for it can be checked. */

@@ -48,23 +48,22 @@ public final class DecisionAppender {
     if (pending.putIfAbsent(id, event) != null) {
       return;
     }
-    var unused =
+    var _ =
         journal
             .append(event)
-            .whenComplete(
-                (applied, failure) -> {
-                  pending.remove(id);
-                  if (failure != null) {
-                    LOG.atWarn()
-                        .addKeyValue(event instanceof SearchEvent ? "searchId" : "runId", id)
-                        .log(
-                            "{} was not appended: {}",
-                            event.getClass().getSimpleName(),
-                            failure.getMessage());
-                  } else if (applied.decision().counted()) {
-                    onCounted.accept(applied.offset());
-                  }
-                });
+            .whenComplete((applied, failure) -> {
+              pending.remove(id);
+              if (failure != null) {
+                LOG.atWarn()
+                    .addKeyValue(event instanceof SearchEvent ? "searchId" : "runId", id)
+                    .log(
+                        "{} was not appended: {}",
+                        event.getClass().getSimpleName(),
+                        failure.getMessage());
+              } else if (applied.decision().counted()) {
+                onCounted.accept(applied.offset());
+              }
+            });
   }
 
   private static String idOf(JournalEvent event) {

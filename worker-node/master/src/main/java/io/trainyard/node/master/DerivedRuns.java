@@ -265,19 +265,17 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
           ? parent
               .checkpoints()
               .newest()
-              .orElseThrow(
-                  () ->
-                      illegalTransition(
-                          parent,
-                          "only its best network is stored; continue from that one (--from best)"))
+              .orElseThrow(() ->
+                  illegalTransition(
+                      parent,
+                      "only its best network is stored; continue from that one (--from best)"))
           : model;
     }
     return parent
         .resumeCheckpoint()
-        .orElseThrow(
-            () ->
-                illegalTransition(parent, "it ended before its first checkpoint; retry it instead")
-                    .withReason(ReasonCode.RUN_WITHOUT_CHECKPOINT));
+        .orElseThrow(() ->
+            illegalTransition(parent, "it ended before its first checkpoint; retry it instead")
+                .withReason(ReasonCode.RUN_WITHOUT_CHECKPOINT));
   }
 
   private static Checkpoint model(Run parent, RunResult result) {
@@ -310,11 +308,10 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
 
   private static boolean isStillStored(String blobId, RunRegistry registry) {
     return registry.runs().values().stream()
-        .anyMatch(
-            run ->
-                Stream.concat(run.resumeCheckpoint().stream(), run.checkpoints().newest().stream())
-                        .anyMatch(state -> state.blobId().equals(blobId))
-                    || run.hasModel(blobId));
+        .anyMatch(run ->
+            Stream.concat(run.resumeCheckpoint().stream(), run.checkpoints().newest().stream())
+                    .anyMatch(state -> state.blobId().equals(blobId))
+                || run.hasModel(blobId));
   }
 
   private static void refuseScript(Run parent) {

@@ -101,10 +101,9 @@ public final class MasterCore {
     claimTimeouts.findExpired(registry).forEach(decisions::append);
     lostAttempts
         .findLost(registry)
-        .forEach(
-            lost ->
-                decisions.append(
-                    lost, offset -> LostAttemptDetector.logLoss(lost, journal.registry())));
+        .forEach(lost ->
+            decisions.append(
+                lost, offset -> LostAttemptDetector.logLoss(lost, journal.registry())));
     dispatcher.dispatch(registry);
     searches.tick(registry);
     retryBackoff.forgetStarted(registry);

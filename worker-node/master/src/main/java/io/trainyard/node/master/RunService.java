@@ -204,10 +204,8 @@ public record RunService(
     registry
         .find(runId)
         .filter(run -> !run.hasEnded() && !run.isScript() && !isRepeated(request, run))
-        .ifPresent(
-            run ->
-                request.requireEpochs(
-                    view(run, registry, Detail.SUMMARY).training().begunEpochs()));
+        .ifPresent(run ->
+            request.requireEpochs(view(run, registry, Detail.SUMMARY).training().begunEpochs()));
     RunRegistry steered = registry;
     for (var change : request.values().entrySet()) {
       steered = requests().append(new SteerRequested(runId, change.getKey(), change.getValue()));

@@ -94,10 +94,9 @@ public final class SearchService implements Searches {
         registry
             .searches()
             .find(id)
-            .orElseThrow(
-                () ->
-                    new TrainyardException(
-                        ErrorCode.IDEMPOTENCY_CONFLICT, "The search of this key was removed."));
+            .orElseThrow(() ->
+                new TrainyardException(
+                    ErrorCode.IDEMPOTENCY_CONFLICT, "The search of this key was removed."));
     if (!search.submission().requestHash().equals(hash)) {
       throw new TrainyardException(
           ErrorCode.IDEMPOTENCY_CONFLICT,

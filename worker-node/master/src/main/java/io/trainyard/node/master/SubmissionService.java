@@ -121,7 +121,7 @@ public final class SubmissionService {
 
   /** Validates the settings as {@link #submit} does, without submitting a run. */
   void check(@Nullable ModelType model, TaskRequest request) {
-    var unused = fitToDataset(model, request);
+    var _ = fitToDataset(model, request);
   }
 
   /** Returns the network that {@link #submit} would queue, or why it would refuse the settings. */

@@ -69,6 +69,6 @@ final class ActionLog {
   }
 
   synchronized void save() {
-    var unused = file.save(() -> List.copyOf(events));
+    var _ = file.save(() -> List.copyOf(events));
   }
 }

@@ -164,7 +164,7 @@ final class EventLog {
   }
 
   synchronized void save() {
-    var unused = file.save(() -> List.of(new Stored(events, computers)));
+    var _ = file.save(() -> List.of(new Stored(events, computers)));
   }
 
   synchronized EventList list() {

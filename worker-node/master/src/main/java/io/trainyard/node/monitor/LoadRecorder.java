@@ -60,7 +60,7 @@ final class LoadRecorder {
       Sample sample = (ofComputer ? step.computers() : step.services()).get(name);
       if (sample != null && !sample.at().isBefore(from) && !sample.at().isAfter(now)) {
         if (watched != null && step.from().isAfter(watched)) {
-          gaps.add(new LoadHistory.Gap(samples.get(samples.size() - 1).at(), sample.at()));
+          gaps.add(new LoadHistory.Gap(samples.getLast().at(), sample.at()));
         }
         samples.add(sample);
         watched = step.to();
@@ -101,17 +101,16 @@ final class LoadRecorder {
   }
 
   void save() {
-    var unused = file.save(() -> steps);
+    var _ = file.save(() -> steps);
   }
 
   private static Map<String, Sample> services(Observation now, Observation before) {
     Map<String, Sample> samples = new HashMap<>();
     now.stores()
-        .forEach(
-            check ->
-                samples.put(
-                    check.name(),
-                    new Sample(now.at(), null, null, null, null, check.latencyMillis(), null)));
+        .forEach(check ->
+            samples.put(
+                check.name(),
+                new Sample(now.at(), null, null, null, null, check.latencyMillis(), null)));
     for (ServiceReport.Usage usage : now.report().map(ServiceReport::services).orElse(List.of())) {
       // The master checks all processes of a kind together.
       Sample ofKind = samples.get(usage.service().replaceFirst("-\\d+$", ""));
@@ -163,25 +162,24 @@ final class LoadRecorder {
         Observation.byComputer(now.workers().stream().filter(WorkerView::isUp).toList());
     all.putIfAbsent(ownComputer, List.of());
     Map<String, Sample> samples = new HashMap<>();
-    all.forEach(
-        (name, workers) -> {
-          Computer.Load load =
-              name.equals(ownComputer) ? now.load() : Observation.loadOf(workers.get(0));
-          Double roundTrip =
-              workers.isEmpty() ? null : Observation.computerOf(workers.get(0)).roundTripMillis();
-          if (load != null) {
-            samples.put(
-                name,
-                new Sample(
-                    now.at(),
-                    load.processor(),
-                    load.usedMemoryBytes(),
-                    load.freeDiskBytes(),
-                    speed(now, workers),
-                    roundTrip,
-                    null));
-          }
-        });
+    all.forEach((name, workers) -> {
+      Computer.Load load =
+          name.equals(ownComputer) ? now.load() : Observation.loadOf(workers.get(0));
+      Double roundTrip =
+          workers.isEmpty() ? null : Observation.computerOf(workers.get(0)).roundTripMillis();
+      if (load != null) {
+        samples.put(
+            name,
+            new Sample(
+                now.at(),
+                load.processor(),
+                load.usedMemoryBytes(),
+                load.freeDiskBytes(),
+                speed(now, workers),
+                roundTrip,
+                null));
+      }
+    });
     return samples;
   }
 

@@ -56,7 +56,7 @@ record LoadStep(
   private static LoadStep join(List<LoadStep> steps) {
     return new LoadStep(
         steps.get(0).from,
-        steps.get(steps.size() - 1).to,
+        steps.getLast().to,
         means(steps, LoadStep::services),
         means(steps, LoadStep::computers));
   }
@@ -75,7 +75,7 @@ record LoadStep(
     Double memory = mean(samples, Sample::memoryBytes);
     Double disk = mean(samples, Sample::diskBytes);
     return new Sample(
-        samples.get(samples.size() - 1).at(),
+        samples.getLast().at(),
         mean(samples, Sample::processor),
         memory == null ? null : Math.round(memory),
         disk == null ? null : Math.round(disk),

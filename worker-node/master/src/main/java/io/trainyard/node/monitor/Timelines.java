@@ -141,8 +141,8 @@ final class Timelines {
 
   private static void append(List<Slice> slices, Slice next) {
     Instant from = next.from();
-    if (!slices.isEmpty() && from.isBefore(slices.get(slices.size() - 1).to().plus(JITTER))) {
-      from = slices.get(slices.size() - 1).to();
+    if (!slices.isEmpty() && from.isBefore(slices.getLast().to().plus(JITTER))) {
+      from = slices.getLast().to();
     }
     if (from.isBefore(next.to())) {
       slices.add(new Slice(from, next.to(), next.computing(), next.exchanging()));

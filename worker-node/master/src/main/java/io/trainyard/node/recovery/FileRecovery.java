@@ -75,10 +75,8 @@ final class FileRecovery {
     for (BlobRecord blob : blobs) {
       catalog
           .manifestIn(blob)
-          .ifPresent(
-              found ->
-                  versions.put(
-                      blob, found.version() == null ? 1 : found.version().info().number()));
+          .ifPresent(found ->
+              versions.put(blob, found.version() == null ? 1 : found.version().info().number()));
     }
     return versions.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())

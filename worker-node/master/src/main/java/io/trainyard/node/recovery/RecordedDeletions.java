@@ -21,10 +21,8 @@ public record RecordedDeletions(Supplier<RunRegistry> registry, DatasetCatalog c
     return registry
         .get()
         .find(runId)
-        .filter(
-            run ->
-                run.isScript()
-                    || (kind == BlobKind.CHECKPOINT ? run.hasEnded() : run.modelRemoved()))
+        .filter(run ->
+            run.isScript() || (kind == BlobKind.CHECKPOINT ? run.hasEnded() : run.modelRemoved()))
         .isPresent();
   }
 

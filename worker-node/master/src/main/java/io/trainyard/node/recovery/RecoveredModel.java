@@ -121,15 +121,14 @@ record RecoveredModel(
 
   private static NumberErrors errors(Optional<Estimate> estimate) {
     return estimate
-        .map(
-            of ->
-                new NumberErrors(
-                    of.items(),
-                    of.value(),
-                    Objects.requireNonNullElse(of.rmse(), 0.0),
-                    of.r2(),
-                    of.baseline(),
-                    List.of()))
+        .map(of ->
+            new NumberErrors(
+                of.items(),
+                of.value(),
+                Objects.requireNonNullElse(of.rmse(), 0.0),
+                of.r2(),
+                of.baseline(),
+                List.of()))
         .orElse(new NumberErrors(0, 0, 0, null, 0, List.of()));
   }
 }

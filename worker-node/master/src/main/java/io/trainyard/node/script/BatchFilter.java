@@ -51,10 +51,9 @@ final class BatchFilter {
     Set<String> keys = new HashSet<>(config.keySet());
     changed
         .entrySet()
-        .removeIf(
-            setting ->
-                setting.getValue().equals(config.get(setting.getKey()))
-                    || !admits("setting", setting.getKey(), keys, ScriptLimits.MAX_SETTINGS));
+        .removeIf(setting ->
+            setting.getValue().equals(config.get(setting.getKey()))
+                || !admits("setting", setting.getKey(), keys, ScriptLimits.MAX_SETTINGS));
     config.putAll(changed);
     return changed;
   }

@@ -54,10 +54,8 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
     }
     List<String> losses =
         names.stream()
-            .filter(
-                name ->
-                    words(name).contains("loss")
-                        && words(name).stream().noneMatch(NO_LOSS::contains))
+            .filter(name ->
+                words(name).contains("loss") && words(name).stream().noneMatch(NO_LOSS::contains))
             .filter(
                 name -> words(name).stream().anyMatch(LoggedNames.HELD_OUT::contains) == heldOut)
             .sorted(
@@ -70,18 +68,16 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
     // Of several parts, such as the two losses of a GAN, none need fall.
     return losses.stream()
         .findFirst()
-        .filter(
-            best ->
-                partOf(best).isEmpty()
-                    || losses.stream().map(LossNames::partOf).distinct().count() == 1)
+        .filter(best ->
+            partOf(best).isEmpty()
+                || losses.stream().map(LossNames::partOf).distinct().count() == 1)
         .orElse(null);
   }
 
   private static List<String> partOf(String name) {
     return words(name).stream()
-        .filter(
-            word ->
-                !word.isEmpty() && !NEUTRAL.contains(word) && !LoggedNames.HELD_OUT.contains(word))
+        .filter(word ->
+            !word.isEmpty() && !NEUTRAL.contains(word) && !LoggedNames.HELD_OUT.contains(word))
         .toList();
   }
 

@@ -90,11 +90,10 @@ public final class ScriptArchives {
     return (own ? blobs.find(id) : Optional.<BlobRecord>empty())
         .filter(blob -> !blob.isDamaged())
         .map(blob -> new ScriptArchive(id, blob.rawBytes()))
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.NOT_FOUND,
-                    "The archive " + Words.printable(id) + " is unknown; please send it again."));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.NOT_FOUND,
+                "The archive " + Words.printable(id) + " is unknown; please send it again."));
   }
 
   /** Returns the request with the true sizes of its archives. */

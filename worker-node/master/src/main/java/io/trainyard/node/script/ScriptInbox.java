@@ -138,7 +138,7 @@ final class ScriptInbox {
   /** Writes the last values and the findings into the journal, unless it has them. */
   synchronized void conclude(Run run) {
     ScriptProgress known = progress(run);
-    var unused = known.diagnose(true);
+    var _ = known.diagnose(true);
     ScriptSummary last = known.summary();
     summary = last;
     if (!Json.text(last).equals(Json.text(Objects.requireNonNull(run.script()).summary()))) {

@@ -133,16 +133,15 @@ final class ScriptProgress {
     return new NetworkSample(
         sample.iteration(),
         sample.layers().stream()
-            .map(
-                it ->
-                    new LayerStatistics(
-                        it.layer(),
-                        it.gradient(),
-                        it.updateRatio(),
-                        it.activationMean(),
-                        it.activationDeviation(),
-                        it.deadShare(),
-                        null))
+            .map(it ->
+                new LayerStatistics(
+                    it.layer(),
+                    it.gradient(),
+                    it.updateRatio(),
+                    it.activationMean(),
+                    it.activationDeviation(),
+                    it.deadShare(),
+                    null))
             .toList());
   }
 

@@ -72,11 +72,10 @@ public record ScriptService(
   public ScriptReceipt report(String runId, ScriptReport report) {
     for (ScriptBatch batch : report.batches()) {
       Complete.lacks(batch)
-          .ifPresent(
-              field -> {
-                throw new TrainyardException(
-                    ErrorCode.INVALID_REQUEST, "The report lacks " + field + ".");
-              });
+          .ifPresent(field -> {
+            throw new TrainyardException(
+                ErrorCode.INVALID_REQUEST, "The report lacks " + field + ".");
+          });
       // Senders count in their own JSON, which may be a little shorter.
       if (Json.bytes(batch).length > 2 * ScriptLimits.MAX_BATCH_BYTES) {
         throw new TrainyardException(
@@ -136,10 +135,9 @@ public record ScriptService(
     return Objects.requireNonNull(script(runId).script()).files().stream()
         .filter(file -> file.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.NOT_FOUND, "The run has no file \"" + Words.printable(name) + "\"."));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.NOT_FOUND, "The run has no file \"" + Words.printable(name) + "\"."));
   }
 
   @Override

@@ -51,7 +51,7 @@ public final class ScriptTracker {
   }
 
   void append(ScriptEvent event) {
-    var unused = new RunRequestAppender(journal).append(event);
+    var _ = new RunRequestAppender(journal).append(event);
   }
 
   /** Returns a script's run with its latest values, and any other run as it is. Never blocks. */

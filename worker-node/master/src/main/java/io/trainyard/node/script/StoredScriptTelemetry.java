@@ -37,11 +37,9 @@ public record StoredScriptTelemetry(
     }
     sent.forEach(StoredScriptTelemetry::await);
     // One after the other: a batch that is stored after a failed one would hide the gap.
-    metrics.forEach(
-        metric ->
-            await(
-                sender.send(
-                    Partition.ofKey(Topics.METRICS, metric.runId()), metric.runId(), metric)));
+    metrics.forEach(metric ->
+        await(
+            sender.send(Partition.ofKey(Topics.METRICS, metric.runId()), metric.runId(), metric)));
   }
 
   @Override

@@ -22,13 +22,12 @@ final class BestModelLabel {
     String person = search.spec().run().submittedBy();
     return of(name)
         .flatMap(label -> person == null ? Optional.of(label) : of(name + " " + person))
-        .filter(
-            label ->
-                registry
-                    .withLabel(label)
-                    .map(Run::person)
-                    .orElse(search.person())
-                    .equals(search.person()));
+        .filter(label ->
+            registry
+                .withLabel(label)
+                .map(Run::person)
+                .orElse(search.person())
+                .equals(search.person()));
   }
 
   /**

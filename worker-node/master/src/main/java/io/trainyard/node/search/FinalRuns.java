@@ -60,19 +60,16 @@ record FinalRuns(RunRegistry registry, Search search) {
     Run winner = registry.find(id(WINNER)).filter(Run::hasModel).orElse(best);
     return Optional.ofNullable(search.submission().searchFinal())
         .flatMap(this::defaultRun)
-        .flatMap(
-            usual ->
-                SearchViews.rank(usual, winner)
-                    .map(
-                        ranking ->
-                            SearchConclusion.of(
-                                ranking,
-                                winner.id(),
-                                usual.id(),
-                                tested(winner).isBetterThan(tested(usual))
-                                    && !ranking.restsOnTest(
-                                        Objects.requireNonNull(winner.result())),
-                                isFlattered(winner) || isFlattered(usual))));
+        .flatMap(usual ->
+            SearchViews.rank(usual, winner)
+                .map(ranking ->
+                    SearchConclusion.of(
+                        ranking,
+                        winner.id(),
+                        usual.id(),
+                        tested(winner).isBetterThan(tested(usual))
+                            && !ranking.restsOnTest(Objects.requireNonNull(winner.result())),
+                        isFlattered(winner) || isFlattered(usual))));
   }
 
   private static boolean isFlattered(Run run) {
@@ -89,10 +86,9 @@ record FinalRuns(RunRegistry registry, Search search) {
     return registry
         .newestFirst()
         .filter(run -> run.hasModel() && wanted.dataset().equals(run.datasetId()))
-        .filter(
-            run ->
-                run.training().model() == wanted.model()
-                    && run.training().hyperparameters().equals(wanted.hyperparameters()))
+        .filter(run ->
+            run.training().model() == wanted.model()
+                && run.training().hyperparameters().equals(wanted.hyperparameters()))
         .filter(run -> run.steering().requests().isEmpty() && run.submission().startFrom() == null)
         .filter(run -> run.submission().trial() == null && !run.id().equals(id(WINNER)))
         .findFirst();

@@ -101,13 +101,12 @@ public final class SearchViews {
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {
     return trials.stream()
-        .filter(
-            trial ->
-                registry
-                    .find(trial.runId())
-                    .flatMap(other -> rank(best, other))
-                    .filter(ranking -> !ranking.withinNoise().isEmpty())
-                    .isPresent())
+        .filter(trial ->
+            registry
+                .find(trial.runId())
+                .flatMap(other -> rank(best, other))
+                .filter(ranking -> !ranking.withinNoise().isEmpty())
+                .isPresent())
         .map(TrialView::number)
         .toList();
   }
@@ -223,9 +222,8 @@ public final class SearchViews {
     List<Run> trials = active(search, registry);
     long learning =
         trials.stream()
-            .filter(
-                run ->
-                    run.phase() instanceof RunPhase.Owned || run.phase() instanceof RunPhase.Open)
+            .filter(run ->
+                run.phase() instanceof RunPhase.Owned || run.phase() instanceof RunPhase.Open)
             .count();
     String progress =
         ended

@@ -55,11 +55,9 @@ final class ExportReader implements AutoCloseable {
   static ExportReader open(Path file) throws IOException {
     long directory =
         ZipDirectorySize.of(file)
-            .orElseThrow(
-                () ->
-                    new InvalidExportException(
-                            "is not a complete zip file: it is damaged or cut off")
-                        .withReason(ReasonCode.NO_EXPORT));
+            .orElseThrow(() ->
+                new InvalidExportException("is not a complete zip file: it is damaged or cut off")
+                    .withReason(ReasonCode.NO_EXPORT));
     if (directory > MAX_DIRECTORY_BYTES) {
       throw new InvalidExportException("has more entries than an export may have");
     }
@@ -139,10 +137,9 @@ final class ExportReader implements AutoCloseable {
       throw new InvalidExportException("has an empty entry");
     }
     Complete.lacks(value)
-        .ifPresent(
-            field -> {
-              throw new InvalidExportException("lacks " + field);
-            });
+        .ifPresent(field -> {
+          throw new InvalidExportException("lacks " + field);
+        });
     return value;
   }
 

@@ -119,7 +119,7 @@ public record Importer(Journal journal, ImportDestination destination) {
 
   static <T> void forEachValue(
       ExportReader export, String entry, Class<T> type, IOConsumer<T> action) throws IOException {
-    var unused =
+    var _ =
         export.read(
             entry,
             in -> {

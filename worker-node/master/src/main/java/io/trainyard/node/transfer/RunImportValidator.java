@@ -127,10 +127,10 @@ final class RunImportValidator {
   /** Applies the limits for annotations and lists of this cluster. */
   private static void checkView(EndedRun run) {
     RunView view = run.view();
-    var unused = new AnnotateRequest(view.name(), view.tags(), view.notes(), view.archived());
+    var _ = new AnnotateRequest(view.name(), view.tags(), view.notes(), view.archived());
     run.labels().forEach(ModelLabel::check);
     if (run.threshold() != null) {
-      var unusedThreshold = new Threshold(run.threshold());
+      var _ = new Threshold(run.threshold());
       require(
           view.result() != null && view.result().confusion().size() == 2,
           "has a threshold for a model that cannot have one");

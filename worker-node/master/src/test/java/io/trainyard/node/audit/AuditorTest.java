@@ -237,15 +237,14 @@ class AuditorTest {
     List<Throwable> second = new ArrayList<>();
     Auditor[] only = new Auditor[1];
     only[0] =
-        auditor(
-            (last, listener) -> {
-              try {
-                only[0].audit(Duration.ofMinutes(1));
-              } catch (TrainyardException e) {
-                second.add(e);
-              }
-              replay(last, listener);
-            });
+        auditor((last, listener) -> {
+          try {
+            only[0].audit(Duration.ofMinutes(1));
+          } catch (TrainyardException e) {
+            second.add(e);
+          }
+          replay(last, listener);
+        });
 
     AuditReport first = only[0].audit(Duration.ofMinutes(1));
 
@@ -259,10 +258,9 @@ class AuditorTest {
   @Test
   void nextAuditCanStartAfterAFailedOne() {
     Auditor failing =
-        auditor(
-            (last, listener) -> {
-              throw new TrainyardException(ErrorCode.KAFKA_UNAVAILABLE, "No broker answers.");
-            });
+        auditor((last, listener) -> {
+          throw new TrainyardException(ErrorCode.KAFKA_UNAVAILABLE, "No broker answers.");
+        });
 
     for (int audit = 0; audit < 2; audit++) {
       assertThatThrownBy(() -> failing.audit(Duration.ofMinutes(1)))

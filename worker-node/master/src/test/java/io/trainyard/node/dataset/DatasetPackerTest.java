@@ -53,15 +53,14 @@ import org.junit.jupiter.api.io.TempDir;
 class DatasetPackerTest {
   private static final String PATIENTS =
       IntStream.range(0, 120)
-          .mapToObj(
-              i ->
-                  "P%d,%d.50 kg,%s,2025-03-%02d,%s"
-                      .formatted(
-                          i % 30,
-                          i * 7,
-                          i % 4 == 0 ? "red" : "blue",
-                          1 + i * 11 % 28,
-                          i % 2 == 0 ? "ill" : "well"))
+          .mapToObj(i ->
+              "P%d,%d.50 kg,%s,2025-03-%02d,%s"
+                  .formatted(
+                      i % 30,
+                      i * 7,
+                      i % 4 == 0 ? "red" : "blue",
+                      1 + i * 11 % 28,
+                      i % 2 == 0 ? "ill" : "well"))
           .collect(Collectors.joining("\n", "patient,weight,colour,day,state\n", ""));
 
   private final Map<String, byte[]> blobs = new ConcurrentHashMap<>();

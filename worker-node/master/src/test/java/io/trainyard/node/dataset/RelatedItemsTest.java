@@ -50,11 +50,10 @@ class RelatedItemsTest extends VersionsFixture {
         FoldAssignment.of(
             new int[items.count()], false, newest().withFoldHistory(items.groups()), 5, 1);
     Map<String, Set<String>> places = new HashMap<>();
-    items.forEachOrigin(
-        (at, origin) ->
-            places
-                .computeIfAbsent(owner.apply(origin), any -> new HashSet<>())
-                .add(items.splitOf(at) + " " + folds.foldOf(at)));
+    items.forEachOrigin((at, origin) ->
+        places
+            .computeIfAbsent(owner.apply(origin), any -> new HashSet<>())
+            .add(items.splitOf(at) + " " + folds.foldOf(at)));
     return places;
   }
 

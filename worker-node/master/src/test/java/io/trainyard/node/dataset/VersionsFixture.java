@@ -110,8 +110,7 @@ public abstract class VersionsFixture {
   }
 
   public VersionChain newest() {
-    return VersionChain.find(versions.get(versions.size() - 1).id(), this::manifest, this::blob)
-        .orElseThrow();
+    return VersionChain.find(versions.getLast().id(), this::manifest, this::blob).orElseThrow();
   }
 
   public void removeOldest() {
@@ -124,7 +123,7 @@ public abstract class VersionsFixture {
   }
 
   public VersionChanges changes() {
-    return Objects.requireNonNull(versions.get(versions.size() - 1).version()).changes();
+    return Objects.requireNonNull(versions.getLast().version()).changes();
   }
 
   private StoredItems publish(PackedDataset packed, DatasetDetails details) throws IOException {
@@ -216,13 +215,12 @@ public abstract class VersionsFixture {
   public static String table(int rows, IntFunction<String> label) {
     Random random = new Random(1);
     return IntStream.range(0, rows)
-        .mapToObj(
-            row ->
-                random.nextInt(9000) / 100.0
-                    + ","
-                    + random.nextInt(9000) / 100.0
-                    + ","
-                    + label.apply(row))
+        .mapToObj(row ->
+            random.nextInt(9000) / 100.0
+                + ","
+                + random.nextInt(9000) / 100.0
+                + ","
+                + label.apply(row))
         .collect(Collectors.joining("\n", "x,y,label\n", "\n"));
   }
 
@@ -235,9 +233,8 @@ public abstract class VersionsFixture {
   /** The labels by origin, such as "a/1.png", "7" for a line, or "more.csv2". */
   public static Map<String, String> labels(StoredItems items) throws IOException {
     Map<String, String> labels = new HashMap<>();
-    items.forEachOrigin(
-        (at, origin) ->
-            labels.put(origin.file() + (origin.line() == 0 ? "" : origin.line()), items.label(at)));
+    items.forEachOrigin((at, origin) ->
+        labels.put(origin.file() + (origin.line() == 0 ? "" : origin.line()), items.label(at)));
     return labels;
   }
 

@@ -24,7 +24,7 @@ class CompleteHistoriesTest {
           scenario::registry,
           () -> {
             checks.add(new CompletableFuture<>());
-            return checks.get(checks.size() - 1);
+            return checks.getLast();
           },
           () -> degraded,
           () -> now);

@@ -79,7 +79,7 @@ class MetricSampleTest {
     assertThat(all).containsSubsequence(sample);
     assertThat(sample)
         .containsAll(all.stream().filter(Metric.Epoch.class::isInstance).toList())
-        .contains(points.get(0), points.get(points.size() - 1));
+        .contains(points.get(0), points.getLast());
     for (Comparator<Metric.Iteration> curve :
         List.of(
             Comparator.comparingDouble(Metric.Iteration::loss),

@@ -173,7 +173,7 @@ class SampledMetricsTest {
 
     assertThat(curve).allMatch(m -> counting.metric(m.attempt(), m.iteration()));
     assertThat(curve.stream().map(Metric::iteration).toList()).isSorted();
-    assertThat(curve.get(curve.size() - 1).iteration()).isEqualTo(20_000);
+    assertThat(curve.getLast().iteration()).isEqualTo(20_000);
   }
 
   @Test

@@ -251,7 +251,7 @@ class MasterCoreTest extends MasterCoreFixture {
     receive(TestHeartbeat.of(one).busy());
     List<LogLine> log = new ArrayList<>();
 
-    try (var unused =
+    try (var _ =
         new KafkaLogAppender("master", log::add)
             .install((LoggerContext) LoggerFactory.getILoggerFactory())) {
       core.onWorkerExit(

@@ -35,10 +35,9 @@ class SubmissionDefaultsTest {
     assertThat(defaults.applicable()).isNotEmpty();
     assertThat(defaults.models())
         .hasSize(3)
-        .allSatisfy(
-            model ->
-                assertThat(model.hyperparameters())
-                    .isEqualTo(submit(model.model()).spec().training().hyperparameters()));
+        .allSatisfy(model ->
+            assertThat(model.hyperparameters())
+                .isEqualTo(submit(model.model()).spec().training().hyperparameters()));
   }
 
   @Test
@@ -94,10 +93,8 @@ class SubmissionDefaultsTest {
 
     assertThat(List.of("learningRate", "optimizer", "weightDecay"))
         .map(key -> HyperparameterCatalog.find(key).orElseThrow())
-        .allSatisfy(
-            setting ->
-                assertThat((Object) clone.get(setting, model))
-                    .isEqualTo(fresh.get(setting, model)));
+        .allSatisfy(setting ->
+            assertThat((Object) clone.get(setting, model)).isEqualTo(fresh.get(setting, model)));
   }
 
   @Test

@@ -40,10 +40,9 @@ final class Observations {
       long second, String down, List<ServiceReport.Outage> outages, WorkerView... workers) {
     List<Health.Dependency> checks =
         Stream.of("kafka", "redis")
-            .map(
-                name ->
-                    Health.Dependency.of(
-                        name, name.equals(down) ? Health.State.DOWN : Health.State.UP, 3.0, null))
+            .map(name ->
+                Health.Dependency.of(
+                    name, name.equals(down) ? Health.State.DOWN : Health.State.UP, 3.0, null))
             .toList();
     Instant now = START.plusSeconds(second);
     return new Observation(

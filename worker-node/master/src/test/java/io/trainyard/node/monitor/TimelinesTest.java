@@ -72,9 +72,8 @@ class TimelinesTest {
     assertThat(slices("run")).hasSize(Timelines.MAX_SLICES);
     assertThat(
             slices("run").stream()
-                .mapToDouble(
-                    slice ->
-                        slice.computing() * Duration.between(slice.from(), slice.to()).toSeconds())
+                .mapToDouble(slice ->
+                    slice.computing() * Duration.between(slice.from(), slice.to()).toSeconds())
                 .sum())
         .isCloseTo(2_000, within(1e-6));
   }

@@ -119,11 +119,10 @@ class TransferTest {
   void aFailedImportKeepsTheRunsOfAConcurrentOne() throws IOException {
     Path file = export(RUN);
     ImportDestination breaksOff =
-        targets(
-            () -> {
-              clusters.importFile(file);
-              throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "Gone.");
-            });
+        targets(() -> {
+          clusters.importFile(file);
+          throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "Gone.");
+        });
 
     assertThatThrownBy(() -> new Importer(clusters.here, breaksOff).importFile(file))
         .hasMessage("Gone.");
@@ -141,14 +140,13 @@ class TransferTest {
     FutureTask<ImportAnswer> again = new FutureTask<>(() -> importer[0].importFile(same));
     Thread second = new Thread(again, "second import");
     ImportDestination breaksOffOnce =
-        targets(
-            () -> {
-              if (second.getState() == Thread.State.NEW) {
-                second.start();
-                await().until(() -> second.getState() == Thread.State.BLOCKED);
-                throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "Gone.");
-              }
-            });
+        targets(() -> {
+          if (second.getState() == Thread.State.NEW) {
+            second.start();
+            await().until(() -> second.getState() == Thread.State.BLOCKED);
+            throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "Gone.");
+          }
+        });
     importer[0] = new Importer(clusters.here, breaksOffOnce);
 
     assertThatThrownBy(() -> importer[0].importFile(file)).hasMessage("Gone.");

@@ -13,9 +13,8 @@ public final class SafeThrowableConverter extends ThrowableProxyConverter {
   protected String throwableProxyToString(IThrowableProxy thrown) {
     return super.throwableProxyToString(thrown)
         .lines()
-        .map(
-            line ->
-                "    " + ControlCharacterFilter.toSingleLine(line).strip() + System.lineSeparator())
+        .map(line ->
+            "    " + ControlCharacterFilter.toSingleLine(line).strip() + System.lineSeparator())
         .collect(Collectors.joining());
   }
 }

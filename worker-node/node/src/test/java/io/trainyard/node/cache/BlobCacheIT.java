@@ -172,11 +172,10 @@ class BlobCacheIT {
     }
 
     await()
-        .untilAsserted(
-            () -> {
-              cache.read(ids.get(0)).inRedis().join();
-              assertThat(cache.read(ids.get(0)).hit()).isTrue();
-            });
+        .untilAsserted(() -> {
+          cache.read(ids.get(0)).inRedis().join();
+          assertThat(cache.read(ids.get(0)).hit()).isTrue();
+        });
     assertThat(meters.get(StoreMetrics.CACHE_BREAKER).gauge().value()).isZero();
   }
 
@@ -199,10 +198,9 @@ class BlobCacheIT {
 
   @Test
   void evictsTheLeastRecentlyUsedChunkWhenRedisIsFull() {
-    services.inRedis(
-        connection ->
-            assertThat(connection.sync().configGet("maxmemory-policy"))
-                .containsEntry("maxmemory-policy", "allkeys-lru"));
+    services.inRedis(connection ->
+        assertThat(connection.sync().configGet("maxmemory-policy"))
+            .containsEntry("maxmemory-policy", "allkeys-lru"));
     String old = stored(chunk(1_000_000, 200));
     String young = stored(chunk(1_000_000, 201));
     assertThat(cache.read(old).inRedis().join()).isTrue();
@@ -242,16 +240,15 @@ class BlobCacheIT {
 
   private long evicted() {
     long[] keys = new long[1];
-    services.inRedis(
-        connection ->
-            keys[0] =
-                connection
-                    .sync()
-                    .info("stats")
-                    .lines()
-                    .filter(line -> line.startsWith("evicted_keys:"))
-                    .mapToLong(line -> Long.parseLong(line.substring(13).strip()))
-                    .sum());
+    services.inRedis(connection ->
+        keys[0] =
+            connection
+                .sync()
+                .info("stats")
+                .lines()
+                .filter(line -> line.startsWith("evicted_keys:"))
+                .mapToLong(line -> Long.parseLong(line.substring(13).strip()))
+                .sum());
     return keys[0];
   }
 }

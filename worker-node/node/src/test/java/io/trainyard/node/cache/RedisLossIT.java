@@ -123,11 +123,10 @@ class RedisLossIT {
   private void assertThatRedisIsUsedAgain() {
     double before = hits();
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(breaker()).isZero();
-              assertThat(hits()).isGreaterThan(before);
-            });
+        .untilAsserted(() -> {
+          assertThat(breaker()).isZero();
+          assertThat(hits()).isGreaterThan(before);
+        });
   }
 
   @Test

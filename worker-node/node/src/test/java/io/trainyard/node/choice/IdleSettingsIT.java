@@ -177,11 +177,9 @@ class IdleSettingsIT {
     List<String> applicable =
         SettingApplicability.of(data).stream()
             .filter(way -> way.describes(model, usual.hyperparameters()))
-            .flatMap(
-                way ->
-                    Stream.concat(
-                        way.keys().stream(),
-                        Stream.of("epochs", "batchSize", "learningRate", "seed")))
+            .flatMap(way ->
+                Stream.concat(
+                    way.keys().stream(), Stream.of("epochs", "batchSize", "learningRate", "seed")))
             .toList();
     assertThat(applicable).contains("dropout");
 

@@ -34,13 +34,12 @@ class GrownFilesTest extends VersionsFixture {
   private static String prices(int rows, String delimiter, IntFunction<String> price) {
     Random random = new Random(1);
     return IntStream.range(0, rows)
-        .mapToObj(
-            row ->
-                String.join(
-                    delimiter,
-                    String.valueOf(random.nextInt(9000)),
-                    "\"" + random.nextInt(90) + (delimiter.equals(";") ? ",5\"" : ".5\""),
-                    price.apply(row)))
+        .mapToObj(row ->
+            String.join(
+                delimiter,
+                String.valueOf(random.nextInt(9000)),
+                "\"" + random.nextInt(90) + (delimiter.equals(";") ? ",5\"" : ".5\""),
+                price.apply(row)))
         .collect(Collectors.joining("\n", String.join(delimiter, "x", "y", "label\n"), "\n"));
   }
 
@@ -181,12 +180,11 @@ class GrownFilesTest extends VersionsFixture {
     return text(
         "log.csv",
         IntStream.range(0, rows)
-            .mapToObj(
-                row ->
-                    row
-                        + ","
-                        + (row < 137 ? 0 : random.nextDouble())
-                        + (row / 137 % 2 == 0 ? ",a" : ",b"))
+            .mapToObj(row ->
+                row
+                    + ","
+                    + (row < 137 ? 0 : random.nextDouble())
+                    + (row / 137 % 2 == 0 ? ",a" : ",b"))
             .collect(Collectors.joining("\n", "time,x,label\n", "\n")));
   }
 

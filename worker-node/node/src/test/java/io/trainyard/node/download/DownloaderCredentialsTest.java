@@ -14,13 +14,12 @@ class DownloaderCredentialsTest extends DownloaderFixture {
 
   @Test
   void sendsATokenOnlyToItsServer() throws Exception {
-    server.answers(
-        exchange ->
-            exchange.status(
-                302,
-                exchange.number() == 1
-                    ? "Location: /moved"
-                    : "Location: http://" + other.hostAndPort() + "/f"));
+    server.answers(exchange ->
+        exchange.status(
+            302,
+            exchange.number() == 1
+                ? "Location: /moved"
+                : "Location: http://" + other.hostAndPort() + "/f"));
     other.answers(exchange -> exchange.send(FILE));
 
     fetchWithToken(" hf_secret\n");
@@ -44,14 +43,13 @@ class DownloaderCredentialsTest extends DownloaderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"hf_expired", "hf_two\nlines", "hf_“quoted”"})
   void aBadTokenDoesNotStopTheDownloadOfAPublicFile(String token) throws Exception {
-    server.answers(
-        exchange -> {
-          if (exchange.request().contains("Authorization")) {
-            exchange.status(401);
-          } else {
-            exchange.send(FILE);
-          }
-        });
+    server.answers(exchange -> {
+      if (exchange.request().contains("Authorization")) {
+        exchange.status(401);
+      } else {
+        exchange.send(FILE);
+      }
+    });
 
     fetchWithToken(token);
   }

@@ -62,22 +62,20 @@ class DownloaderFailuresTest extends DownloaderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"Content-Type: text/html", "Content-Type: application/octet-stream"})
   void recognisesAWebPage(String header) {
-    server.answers(
-        exchange -> {
-          exchange.status(200, header);
-          exchange.write("\n<!DOCTYPE html><p>Log in".getBytes(StandardCharsets.UTF_8));
-        });
+    server.answers(exchange -> {
+      exchange.status(200, header);
+      exchange.write("\n<!DOCTYPE html><p>Log in".getBytes(StandardCharsets.UTF_8));
+    });
 
     assertFails("it sends a web page in place of the file, perhaps the login of this network");
   }
 
   @Test
   void stopsABodyThatIsTooLong() {
-    server.answers(
-        exchange -> {
-          exchange.status(200);
-          exchange.write(new byte[3001]);
-        });
+    server.answers(exchange -> {
+      exchange.status(200);
+      exchange.write(new byte[3001]);
+    });
 
     assertFails("it sends more than 3000 bytes");
   }

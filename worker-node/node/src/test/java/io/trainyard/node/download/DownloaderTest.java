@@ -35,17 +35,16 @@ class DownloaderTest extends DownloaderFixture {
   @Test
   void resumesAfterAStallAndAnErrorOfTheServer() throws Exception {
     stallTimeout = Duration.ofSeconds(1);
-    server.answers(
-        exchange -> {
-          switch (exchange.number()) {
-            case 1 -> {
-              exchange.send(FILE, 1000);
-              exchange.stall();
-            }
-            case 2 -> exchange.status(503);
-            default -> exchange.send(FILE);
-          }
-        });
+    server.answers(exchange -> {
+      switch (exchange.number()) {
+        case 1 -> {
+          exchange.send(FILE, 1000);
+          exchange.stall();
+        }
+        case 2 -> exchange.status(503);
+        default -> exchange.send(FILE);
+      }
+    });
 
     assertDownloads();
 
@@ -54,15 +53,14 @@ class DownloaderTest extends DownloaderFixture {
 
   @Test
   void resumesABodyWithoutLengthThatEndsEarly() throws Exception {
-    server.answers(
-        exchange -> {
-          if (exchange.number() > 1) {
-            exchange.send(FILE);
-            return;
-          }
-          exchange.status(200);
-          exchange.write(Arrays.copyOf(FILE, 700));
-        });
+    server.answers(exchange -> {
+      if (exchange.number() > 1) {
+        exchange.send(FILE);
+        return;
+      }
+      exchange.status(200);
+      exchange.write(Arrays.copyOf(FILE, 700));
+    });
 
     assertDownloads();
   }
@@ -70,11 +68,10 @@ class DownloaderTest extends DownloaderFixture {
   @Test
   void startsAgainIfTheServerIgnoresTheRange() throws Exception {
     Files.write(Download.partOf(download().target()), Arrays.copyOf(FILE, 1000));
-    server.answers(
-        exchange -> {
-          exchange.status(200, "Content-Length: 3000");
-          exchange.write(FILE);
-        });
+    server.answers(exchange -> {
+      exchange.status(200, "Content-Length: 3000");
+      exchange.write(FILE);
+    });
 
     assertDownloads();
 
@@ -93,13 +90,12 @@ class DownloaderTest extends DownloaderFixture {
   @Test
   void followsRedirectsWithTheRange() throws Exception {
     Files.write(Download.partOf(download().target()), Arrays.copyOf(FILE, 1000));
-    server.answers(
-        exchange ->
-            exchange.status(
-                302,
-                exchange.number() == 1
-                    ? "Location: /moved"
-                    : "Location: http://" + other.hostAndPort() + "/f"));
+    server.answers(exchange ->
+        exchange.status(
+            302,
+            exchange.number() == 1
+                ? "Location: /moved"
+                : "Location: http://" + other.hostAndPort() + "/f"));
     other.answers(exchange -> exchange.send(FILE));
 
     assertDownloads();
@@ -109,11 +105,10 @@ class DownloaderTest extends DownloaderFixture {
 
   @Test
   void givesUpIfNoNewBytesComeButKeepsItsPart() throws Exception {
-    server.answers(
-        exchange -> {
-          exchange.status(200);
-          exchange.write(Arrays.copyOf(FILE, 700));
-        });
+    server.answers(exchange -> {
+      exchange.status(200);
+      exchange.write(Arrays.copyOf(FILE, 700));
+    });
     assertThatThrownBy(() -> downloader().fetch(download(), (bytes, of) -> {}))
         .hasMessage("the download broke off after 700 bytes (the connection ended)");
 
@@ -125,15 +120,14 @@ class DownloaderTest extends DownloaderFixture {
 
   @Test
   void theLoginPageOfAWiFiThatComesBackCostsNoBytes() throws Exception {
-    server.answers(
-        exchange -> {
-          if (exchange.number() == 2) {
-            exchange.status(200, "Content-Type: text/html");
-            exchange.write("<html>Log in".getBytes(StandardCharsets.UTF_8));
-          } else {
-            exchange.send(FILE, 2000);
-          }
-        });
+    server.answers(exchange -> {
+      if (exchange.number() == 2) {
+        exchange.status(200, "Content-Type: text/html");
+        exchange.write("<html>Log in".getBytes(StandardCharsets.UTF_8));
+      } else {
+        exchange.send(FILE, 2000);
+      }
+    });
 
     assertDownloads();
 
@@ -143,18 +137,16 @@ class DownloaderTest extends DownloaderFixture {
   @Test
   void anInterruptEndsAStalledDownloadAndKeepsItsPart() throws Exception {
     stallTimeout = Duration.ofHours(1);
-    server.answers(
-        exchange -> {
-          exchange.send(FILE, 1000);
-          exchange.stall();
-        });
+    server.answers(exchange -> {
+      exchange.send(FILE, 1000);
+      exchange.stall();
+    });
     Path part = Download.partOf(download().target());
     FutureTask<Void> fetch =
-        new FutureTask<>(
-            () -> {
-              downloader().fetch(download(), (bytes, of) -> {});
-              return null;
-            });
+        new FutureTask<>(() -> {
+          downloader().fetch(download(), (bytes, of) -> {});
+          return null;
+        });
     Thread thread = new Thread(fetch);
     thread.start();
     await().until(() -> part.toFile().length() == 1000);
@@ -178,14 +170,13 @@ class DownloaderTest extends DownloaderFixture {
   @ParameterizedTest
   @ValueSource(ints = {408, 429, 500, 503})
   void triesAgainIfAlreadyTheFirstAnswerIsBusy(int status) throws Exception {
-    server.answers(
-        exchange -> {
-          if (exchange.number() < 4) {
-            exchange.status(status);
-          } else {
-            exchange.send(FILE);
-          }
-        });
+    server.answers(exchange -> {
+      if (exchange.number() < 4) {
+        exchange.status(status);
+      } else {
+        exchange.send(FILE);
+      }
+    });
 
     assertDownloads();
   }
@@ -193,15 +184,14 @@ class DownloaderTest extends DownloaderFixture {
   @Test
   void noRequestComesBeforeTheTimeThatTheServerHasNamed() throws Exception {
     List<Long> times = new CopyOnWriteArrayList<>();
-    server.answers(
-        exchange -> {
-          times.add(System.nanoTime());
-          if (exchange.number() == 1) {
-            exchange.status(429, "Retry-After: 1");
-          } else {
-            exchange.send(FILE);
-          }
-        });
+    server.answers(exchange -> {
+      times.add(System.nanoTime());
+      if (exchange.number() == 1) {
+        exchange.status(429, "Retry-After: 1");
+      } else {
+        exchange.send(FILE);
+      }
+    });
     Downloader patient =
         downloader().withPatience(new Patience(Duration.ZERO, Duration.ofMinutes(1)));
 

@@ -135,7 +135,7 @@ class EncodingIT {
   void aWorkerLeavesOthersTheJobsBeyondItsThreads() throws IOException {
     new ComputeThreads(2).install().close();
     AtomicBoolean ownerWorks = new AtomicBoolean();
-    var unused = help("worker-2", null, LONG_CLAIM, () -> waitFor(ownerWorks::get));
+    var _ = help("worker-2", null, LONG_CLAIM, () -> waitFor(ownerWorks::get));
 
     List<String> workers =
         own(
@@ -223,7 +223,7 @@ class EncodingIT {
   @Test
   void theOwnerDoesTheJobOfAHelperThatIsLost() throws IOException {
     AtomicBoolean frozen = new AtomicBoolean();
-    var unused =
+    var _ =
         help(
             "worker-2",
             null,

@@ -124,13 +124,12 @@ final class LargeRunMain implements TrainingListener {
         new HelperMessage.LoadDataset(BatchingConfig.of(job).shuffleWindow()).encode());
     Awaitility.await()
         .atMost(Duration.ofMinutes(3))
-        .until(
-            () ->
-                exchange
-                    .pop(keys.ownerInbox(), Duration.ZERO)
-                    .map(HelperMessage::decode)
-                    .filter(ready::equals)
-                    .isPresent());
+        .until(() ->
+            exchange
+                .pop(keys.ownerInbox(), Duration.ZERO)
+                .map(HelperMessage::decode)
+                .filter(ready::equals)
+                .isPresent());
     exchange.push(keys.ownerInbox(), ready.encode());
   }
 

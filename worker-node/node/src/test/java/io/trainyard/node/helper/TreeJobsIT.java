@@ -98,12 +98,11 @@ class TreeJobsIT {
   void aStopEndsTheJobsBetweenTwoTreesAndFreesThem() {
     AtomicLong steps = new AtomicLong();
     JobOwner.Listener stopping =
-        listener(
-            () -> {
-              if (steps.incrementAndGet() > 3) {
-                throw new HelpStoppedException();
-              }
-            });
+        listener(() -> {
+          if (steps.incrementAndGet() > 3) {
+            throw new HelpStoppedException();
+          }
+        });
     TreeJobs owner = jobs("worker-1", () -> nanos.addAndGet(1_000_000_000));
 
     assertThatThrownBy(() -> owner.finish(stopping, ledger))

@@ -57,10 +57,8 @@ class TelemetryArchiverIT {
         await().atMost(SOON).until(() -> inMemoryHistory.refused > 0);
         await()
             .atMost(SOON)
-            .untilAsserted(
-                () ->
-                    assertThat(afterRestart.get(MetricNames.HISTORY_LAG).gauge().value())
-                        .isPositive());
+            .untilAsserted(() ->
+                assertThat(afterRestart.get(MetricNames.HISTORY_LAG).gauge().value()).isPositive());
         CompletableFuture<Void> holdsAll = second.whenStored(List.of("run"));
         assertThat(holdsAll).isNotDone();
         assertThat(second.storedBefore(Topics.METRICS, "run").orElse(0)).isLessThan(1_001);

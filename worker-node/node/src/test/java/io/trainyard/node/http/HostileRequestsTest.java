@@ -82,11 +82,10 @@ class HostileRequestsTest {
       CompletableFuture<String> end = CompletableFuture.supplyAsync(() -> read(slow));
       await("the node closes the connection although bytes keep coming")
           .pollInterval(Duration.ofMillis(100))
-          .until(
-              () -> {
-                trickle(slow);
-                return end.isDone();
-              });
+          .until(() -> {
+            trickle(slow);
+            return end.isDone();
+          });
 
       assertThat(end).as("closed by the node, and not given up by the client").isCompleted();
     }

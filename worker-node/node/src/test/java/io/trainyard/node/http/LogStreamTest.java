@@ -204,10 +204,9 @@ class LogStreamTest {
       assertThat(after).contains("id: after");
     }
     await()
-        .untilAsserted(
-            () ->
-                assertThat(node.get("/metrics").body())
-                    .containsPattern("stream_events_missed_total [1-9]"));
+        .untilAsserted(() ->
+            assertThat(node.get("/metrics").body())
+                .containsPattern("stream_events_missed_total [1-9]"));
   }
 
   @Test
@@ -257,13 +256,12 @@ class LogStreamTest {
       String filler = "{\"filler\":\"" + "x".repeat(100_000) + "\"}";
 
       await()
-          .untilAsserted(
-              () -> {
-                for (int i = 0; i < 50; i++) {
-                  subscriber(0).onEvent(new ServerSentEvent(Integer.toString(i), null, filler));
-                }
-                assertThat(node.streams.closed).hasSize(1);
-              });
+          .untilAsserted(() -> {
+            for (int i = 0; i < 50; i++) {
+              subscriber(0).onEvent(new ServerSentEvent(Integer.toString(i), null, filler));
+            }
+            assertThat(node.streams.closed).hasSize(1);
+          });
     }
   }
 

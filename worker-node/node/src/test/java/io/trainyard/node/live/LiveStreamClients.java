@@ -71,7 +71,7 @@ abstract class LiveStreamClients {
 
   static ServerSentEvent last(RecordingSubscriber client) {
     List<ServerSentEvent> events = client.events();
-    return events.get(events.size() - 1);
+    return events.getLast();
   }
 
   static List<String> names(RecordingSubscriber client) {

@@ -160,9 +160,8 @@ class LiveStreamIT extends LiveStreamClients {
 
     await()
         .atMost(SOON)
-        .until(
-            () ->
-                client.named(null).size() == 25 && client.named(LiveEventJson.METRIC).size() == 15);
+        .until(() ->
+            client.named(null).size() == 25 && client.named(LiveEventJson.METRIC).size() == 15);
     assertThat(sequences(client, LiveEventJson.METRIC)).containsExactlyElementsOf(upTo(15));
     assertThat(sequences(client, null))
         .containsExactlyElementsOf(

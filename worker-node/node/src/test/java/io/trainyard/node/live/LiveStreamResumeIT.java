@@ -36,7 +36,7 @@ class LiveStreamResumeIT extends LiveStreamClients {
       }
       List<ServerSentEvent> part = take("resumed", id, wanted);
       seen.addAll(part);
-      id = part.get(part.size() - 1).id();
+      id = part.getLast().id();
     }
     int missing = 4 + 2 * 1_500 - seen.size();
     seen.addAll(take("resumed", id, missing));
@@ -127,9 +127,8 @@ class LiveStreamResumeIT extends LiveStreamClients {
 
     await()
         .atMost(SOON)
-        .until(
-            () ->
-                client.named(null).size() == 10 && client.named(LiveEventJson.METRIC).size() >= 40);
+        .until(() ->
+            client.named(null).size() == 10 && client.named(LiveEventJson.METRIC).size() >= 40);
     assertThat(client.first(LiveEventJson.GAP)).isPresent();
     assertThat(declared(LiveEventJson.GAP)).isEqualTo(before + 1);
     assertThat(client.first(LiveEventJson.GAP).orElseThrow().json())

@@ -88,7 +88,7 @@ class JournalStartIT {
       }
       if (i % 1_000 == 0) {
         // A writer holds only so many records.
-        sent.get(sent.size() - 1).join();
+        sent.getLast().join();
       }
     }
     sent.forEach(CompletableFuture::join);

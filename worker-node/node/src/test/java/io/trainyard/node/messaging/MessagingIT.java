@@ -220,11 +220,10 @@ class MessagingIT {
       await()
           .atMost(SOON)
           .pollInSameThread()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-                return records.size() >= count;
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+            return records.size() >= count;
+          });
     }
     return records;
   }

@@ -165,9 +165,8 @@ final class ScaleCluster {
   /** The number of runs that have ended. */
   long countEnded() {
     return IntStream.range(0, journal.registry().runs().size())
-        .filter(
-            i ->
-                journal.registry().find("run-" + i).orElseThrow().phase() instanceof RunPhase.Ended)
+        .filter(i ->
+            journal.registry().find("run-" + i).orElseThrow().phase() instanceof RunPhase.Ended)
         .count();
   }
 }

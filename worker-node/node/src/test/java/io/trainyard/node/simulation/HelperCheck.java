@@ -33,15 +33,14 @@ final class HelperCheck {
     for (WorkerHost host : cluster.workers()) {
       boolean works = host.isWorking();
       host.backend()
-          .ifPresent(
-              backend -> {
-                count(
-                    "H1: " + host.id() + " does not start its own run",
-                    works && backend.waitsForThread());
-                count(
-                    "H2: " + host.id() + " helps in vain",
-                    works && backend.helped().filter(this::isOver).isPresent());
-              });
+          .ifPresent(backend -> {
+            count(
+                "H1: " + host.id() + " does not start its own run",
+                works && backend.waitsForThread());
+            count(
+                "H2: " + host.id() + " helps in vain",
+                works && backend.helped().filter(this::isOver).isPresent());
+          });
     }
     if (cluster.isFaultless()) {
       checkQueue();

@@ -66,13 +66,12 @@ final class HelperFaultInjector {
             .collect(Collectors.groupingBy(RunToHelp::runId, Collectors.counting()));
     helpers.entrySet().stream()
         .max(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-        .ifPresent(
-            most -> {
-              cluster.count("owner killed with " + most.getValue() + " helpers");
-              cluster.workers().stream()
-                  .filter(host -> owns(host, most.getKey()))
-                  .forEach(WorkerHost::kill);
-            });
+        .ifPresent(most -> {
+          cluster.count("owner killed with " + most.getValue() + " helpers");
+          cluster.workers().stream()
+              .filter(host -> owns(host, most.getKey()))
+              .forEach(WorkerHost::kill);
+        });
   }
 
   private boolean owns(WorkerHost host, String runId) {
@@ -80,10 +79,9 @@ final class HelperFaultInjector {
         .brokerJournal()
         .registry()
         .find(runId)
-        .filter(
-            run ->
-                run.phase() instanceof RunPhase.Owned owned
-                    && owned.owner().workerId().equals(host.id()))
+        .filter(run ->
+            run.phase() instanceof RunPhase.Owned owned
+                && owned.owner().workerId().equals(host.id()))
         .isPresent();
   }
 
@@ -91,11 +89,10 @@ final class HelperFaultInjector {
     cluster.count("helper frozen");
     helper
         .process()
-        .ifPresent(
-            process -> {
-              process.suspend();
-              cluster.time().after(Duration.ofMillis(random.nextInt(40_000)), process::resume);
-            });
+        .ifPresent(process -> {
+          process.suspend();
+          cluster.time().after(Duration.ofMillis(random.nextInt(40_000)), process::resume);
+        });
   }
 
   private void failExchange() {

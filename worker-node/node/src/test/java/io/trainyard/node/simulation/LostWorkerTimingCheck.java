@@ -138,14 +138,13 @@ final class LostWorkerTimingCheck {
         .after(
             REACTION_TIME,
             () ->
-                before.forEach(
-                    (runId, claimedAttempt) -> {
-                      if (gone.test(claimedAttempt.owner())
-                          && claimedAttempt.equals(claimedAttempts.get(runId))
-                          && workingMasters.uptime() > SETTLE_TIME) {
-                        fail.accept(
-                            "I14: " + runId + " is still owned by " + claimedAttempt + " " + why);
-                      }
-                    }));
+                before.forEach((runId, claimedAttempt) -> {
+                  if (gone.test(claimedAttempt.owner())
+                      && claimedAttempt.equals(claimedAttempts.get(runId))
+                      && workingMasters.uptime() > SETTLE_TIME) {
+                    fail.accept(
+                        "I14: " + runId + " is still owned by " + claimedAttempt + " " + why);
+                  }
+                }));
   }
 }

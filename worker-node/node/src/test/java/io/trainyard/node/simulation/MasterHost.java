@@ -58,7 +58,7 @@ final class MasterHost implements SimulatedHost {
     journal = nodeJournal;
     core = null;
     String masterId = id + "-" + starts++;
-    var unused =
+    var _ =
         nodeJournal
             .whenApplied(cluster.brokerJournal().end() - 1)
             .thenAccept(registry -> activate(masterId, started, nodeJournal));
@@ -82,11 +82,10 @@ final class MasterHost implements SimulatedHost {
     nodeJournal.onPropose(event -> cluster.notifyDecision(received, event));
     MasterCore active = new MasterCore(masterId, dependencies);
     core = active;
-    nodeJournal.listen(
-        (entry, decision, registry) -> {
-          active.onJournalEntry(entry, decision, registry);
-          active.tick();
-        });
+    nodeJournal.listen((entry, decision, registry) -> {
+      active.onJournalEntry(entry, decision, registry);
+      active.tick();
+    });
     cluster
         .heartbeats()
         .read(
@@ -149,10 +148,9 @@ final class MasterHost implements SimulatedHost {
   /** Kills the process as kill -9 does; it restarts after a while. */
   void kill() {
     process()
-        .ifPresent(
-            started -> {
-              started.kill();
-              cluster.time().after(Duration.ofMillis(1_000 + random.nextInt(6_000)), this::start);
-            });
+        .ifPresent(started -> {
+          started.kill();
+          cluster.time().after(Duration.ofMillis(1_000 + random.nextInt(6_000)), this::start);
+        });
   }
 }

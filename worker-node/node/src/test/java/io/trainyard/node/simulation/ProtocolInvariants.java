@@ -70,7 +70,7 @@ final class ProtocolInvariants {
         UptimeTracker.of(cluster.time(), cluster.masters(), MasterHost::isWorking);
     this.lostWorkerTimingCheck = new LostWorkerTimingCheck(cluster, masters, violations::add);
     this.stopRequests = new StopRequestCheck(cluster, masters, violations::add);
-    var unused = new SupersededProcessCheck(cluster, violations::add);
+    var _ = new SupersededProcessCheck(cluster, violations::add);
     this.progress = new ProgressCheck(cluster.store(), cluster.metrics(), violations::add);
     this.retries = new RetryCheck(cluster.time(), cluster.workers().size(), violations::add);
     cluster.group().onCommit(this::onTaskCommitted);

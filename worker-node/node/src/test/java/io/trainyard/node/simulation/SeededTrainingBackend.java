@@ -123,11 +123,10 @@ final class SeededTrainingBackend implements TrainingBackend {
             new SeededTrainingSession.Learning(thread, exchange, this::iteration, workerId));
     current = started;
     waitsForThread = true;
-    thread.whenFree(
-        () -> {
-          waitsForThread = false;
-          process.after(Duration.ofMillis(50 + random.nextInt(500)), started::prepare);
-        });
+    thread.whenFree(() -> {
+      waitsForThread = false;
+      process.after(Duration.ofMillis(50 + random.nextInt(500)), started::prepare);
+    });
     return started;
   }
 

@@ -93,14 +93,13 @@ final class SimulatedFaultInjector {
   private void breakLearning() {
     worker()
         .learning()
-        .ifPresent(
-            session -> {
-              switch (random.nextInt(5)) {
-                case 0, 1 -> hang(session);
-                case 2, 3 -> session.failTemporarily();
-                default -> cluster.store().makeRunFail(session.assignment().runId());
-              }
-            });
+        .ifPresent(session -> {
+          switch (random.nextInt(5)) {
+            case 0, 1 -> hang(session);
+            case 2, 3 -> session.failTemporarily();
+            default -> cluster.store().makeRunFail(session.assignment().runId());
+          }
+        });
   }
 
   private void hang(SeededTrainingSession session) {

@@ -107,17 +107,15 @@ final class SimulatedUsers {
             () -> {
               AtomicBoolean answered = new AtomicBoolean();
               anyJournal()
-                  .ifPresent(
-                      journal -> {
-                        var unused =
-                            journal
-                                .append(event)
-                                .thenRun(
-                                    () -> {
-                                      answered.set(true);
-                                      onAccepted.run();
-                                    });
-                      });
+                  .ifPresent(journal -> {
+                    var _ =
+                        journal
+                            .append(event)
+                            .thenRun(() -> {
+                              answered.set(true);
+                              onAccepted.run();
+                            });
+                  });
               cluster.time().after(ANSWER_TIMEOUT, () -> repeat(event, answered, onAccepted));
             });
   }
@@ -215,10 +213,9 @@ final class SimulatedUsers {
 
   private void append(JournalEvent event) {
     anyJournal()
-        .ifPresent(
-            journal -> {
-              var unused = journal.append(event);
-            });
+        .ifPresent(journal -> {
+          var _ = journal.append(event);
+        });
   }
 
   private Optional<VirtualNodeJournal> anyJournal() {

@@ -81,11 +81,10 @@ final class Simulation {
     this.searchCheck = new SearchCheck(cluster, protocolInvariants.violations()::add);
     cluster
         .brokerJournal()
-        .onEntry(
-            (entry, counted) -> {
-              protocolInvariants.afterEvent(entry, counted);
-              searchCheck.afterEvent(entry, counted);
-            });
+        .onEntry((entry, counted) -> {
+          protocolInvariants.afterEvent(entry, counted);
+          searchCheck.afterEvent(entry, counted);
+        });
   }
 
   /** A cluster with all kinds of faults. The seed determines the number of masters and workers. */
@@ -108,8 +107,7 @@ final class Simulation {
   static Report withHelpers(long seed) {
     boolean faultless = seed % 5 == 0;
     Simulation simulation = new Simulation(seed, Scenario.ofHelpers(seed, faultless ? 0 : 0.02));
-    var unused =
-        new HelperCheck(simulation.cluster, simulation.protocolInvariants.violations()::add);
+    var _ = new HelperCheck(simulation.cluster, simulation.protocolInvariants.violations()::add);
     if (!faultless) {
       simulation.helperFaults.scheduleNext();
       simulation.faultInjector.scheduleNext();

@@ -148,7 +148,7 @@ final class VirtualConsumerGroup {
       int at = partition.committed;
       if (at < partition.records.size() && !Objects.equals(busy.get(number), at)) {
         busy.put(number, at);
-        var unused =
+        var _ =
             core.offer(partition.records.get(at))
                 .whenComplete((decided, failure) -> commit(partition, at));
       }

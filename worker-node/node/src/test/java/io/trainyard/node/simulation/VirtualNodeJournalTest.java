@@ -95,7 +95,7 @@ class VirtualNodeJournalTest {
           new VirtualNodeJournal(brokerJournal, new VirtualProcess("p" + i, time), faults));
     }
     for (int i = 0; i < 30; i++) {
-      var unused = journals.get(i % 3).append(submitted("r" + i));
+      var _ = journals.get(i % 3).append(submitted("r" + i));
       time.advance(Duration.ofMillis(20));
     }
     time.advance(Duration.ofSeconds(10));

@@ -15,12 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VirtualThread implements Executor {
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "simulated-training");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "simulated-training");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   private final VirtualProcess process;
   private final Deque<Runnable> tasks = new ArrayDeque<>();
@@ -66,21 +65,20 @@ public final class VirtualThread implements Executor {
   }
 
   private void runTasks() {
-    THREADS.execute(
-        () -> {
-          turn.acquireUninterruptibly();
-          try {
-            while (!tasks.isEmpty()) {
-              tasks.remove().run();
-            }
-          } catch (ProcessKilledError e) {
-            tasks.clear();
-          } catch (RuntimeException | Error e) {
-            failure = e;
-          }
-          busy = false;
-          yielded.release();
-        });
+    THREADS.execute(() -> {
+      turn.acquireUninterruptibly();
+      try {
+        while (!tasks.isEmpty()) {
+          tasks.remove().run();
+        }
+      } catch (ProcessKilledError e) {
+        tasks.clear();
+      } catch (RuntimeException | Error e) {
+        failure = e;
+      }
+      busy = false;
+      yielded.release();
+    });
     giveTurn();
   }
 

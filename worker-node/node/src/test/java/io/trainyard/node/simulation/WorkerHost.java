@@ -97,7 +97,7 @@ final class WorkerHost implements SimulatedHost {
             backend,
             cluster.time().clock(),
             why -> endProcess(begun));
-    var unused =
+    var _ =
         journal
             .whenApplied(cluster.brokerJournal().end() - 1)
             .thenCompose(registry -> WorkerCore.announce(dependencies, id, "http://" + id, pid))
@@ -148,7 +148,7 @@ final class WorkerHost implements SimulatedHost {
     if (old == null || leaving == null || !old.isAlive() || old.isSuspended()) {
       return;
     }
-    var unused = leaving.shutDown().thenRun(() -> endProcess(old));
+    var _ = leaving.shutDown().thenRun(() -> endProcess(old));
     cluster.time().after(Duration.ofSeconds(15), () -> endProcess(old));
   }
 }

@@ -284,11 +284,9 @@ class HostileExportTest {
 
   private ExportIndex reindexed() {
     List<ExportIndex.Entry> fitting = new ArrayList<>();
-    entries.forEach(
-        (name, bytes) ->
-            fitting.add(
-                new ExportIndex.Entry(
-                    name, bytes.length, Checksums.sha256(ByteBuffer.wrap(bytes)))));
+    entries.forEach((name, bytes) ->
+        fitting.add(
+            new ExportIndex.Entry(name, bytes.length, Checksums.sha256(ByteBuffer.wrap(bytes)))));
     return new ExportIndex(
         1, "1", "there", index.exportedAt(), index.runs(), index.datasets(), fitting, List.of());
   }

@@ -220,13 +220,11 @@ class CassandraNodeLossIT {
   private void awaitCompactionOnBothNodes(boolean upgraded) {
     await()
         .ignoreExceptionsInstanceOf(TrainyardException.class)
-        .untilAsserted(
-            () ->
-                assertThat(session.driver().getMetadata().getNodes().values())
-                    .map(
-                        node ->
-                            BlobPartsOptions.compaction(session, node).containsKey(UPGRADED_OPTION))
-                    .containsExactly(upgraded, upgraded));
+        .untilAsserted(() ->
+            assertThat(session.driver().getMetadata().getNodes().values())
+                .map(
+                    node -> BlobPartsOptions.compaction(session, node).containsKey(UPGRADED_OPTION))
+                .containsExactly(upgraded, upgraded));
   }
 
   /** A new process finds the marks, too. */
@@ -242,20 +240,18 @@ class CassandraNodeLossIT {
             System::nanoTime);
     await()
         .ignoreExceptionsInstanceOf(TrainyardException.class)
-        .untilAsserted(
-            () -> {
-              restarted.tick();
-              // The gauge alone proves nothing: it is also zero until a tick has read the marks.
-              assertThat(new RepairMarks(session).list())
-                  .isEqualTo(new QuorumResult<>(List.of(), /* quorum= */ true));
-              assertThat(own.get(StoreMetrics.UNDER_REPLICATED).gauge().value()).isZero();
-            });
+        .untilAsserted(() -> {
+          restarted.tick();
+          // The gauge alone proves nothing: it is also zero until a tick has read the marks.
+          assertThat(new RepairMarks(session).list())
+              .isEqualTo(new QuorumResult<>(List.of(), /* quorum= */ true));
+          assertThat(own.get(StoreMetrics.UNDER_REPLICATED).gauge().value()).isZero();
+        });
     await()
-        .untilAsserted(
-            () -> {
-              missingReplicaRepair.tick();
-              assertThat(waiting()).isZero();
-            });
+        .untilAsserted(() -> {
+          missingReplicaRepair.tick();
+          assertThat(waiting()).isZero();
+        });
     String id = Checksums.sha256(noise(seed));
     assertThat(store.find(id).orElseThrow().underReplicated()).isFalse();
     CassandraReadiness.awaitBothNodes(session);

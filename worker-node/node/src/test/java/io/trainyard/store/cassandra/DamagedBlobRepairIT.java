@@ -104,17 +104,16 @@ class DamagedBlobRepairIT {
     ByteBuffer intact = intactPart(id);
     await()
         .ignoreException(ConditionTimeoutException.class)
-        .untilAsserted(
-            () -> {
-              writeSecondPart(id, intact, intact);
-              copies(1);
-              flip(id, forged);
-              copies(2);
-              await()
-                  .atMost(Duration.ofSeconds(15))
-                  .ignoreExceptionsInstanceOf(TrainyardException.class)
-                  .until(() -> rightCopies(id) == 1);
-            });
+        .untilAsserted(() -> {
+          writeSecondPart(id, intact, intact);
+          copies(1);
+          flip(id, forged);
+          copies(2);
+          await()
+              .atMost(Duration.ofSeconds(15))
+              .ignoreExceptionsInstanceOf(TrainyardException.class)
+              .until(() -> rightCopies(id) == 1);
+        });
   }
 
   private void copies(int replicas) {

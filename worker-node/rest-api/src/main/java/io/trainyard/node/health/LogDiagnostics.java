@@ -82,12 +82,11 @@ public final class LogDiagnostics implements KafkaDiagnostics, AutoCloseable {
 
   @Override
   public void close() {
-    testSender.execute(
-        () -> {
-          if (writer != null) {
-            writer.close(Duration.ZERO);
-          }
-        });
+    testSender.execute(() -> {
+      if (writer != null) {
+        writer.close(Duration.ZERO);
+      }
+    });
     testSender.shutdown();
   }
 

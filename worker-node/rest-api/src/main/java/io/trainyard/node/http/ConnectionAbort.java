@@ -19,9 +19,8 @@ public final class ConnectionAbort {
     if (connection instanceof ConnectionBase base) {
       base.channelHandlerContext()
           .close()
-          .addListener(
-              closed ->
-                  LOG.atTrace().addKeyValue("done", closed.isSuccess()).log("Connection closed"));
+          .addListener(closed ->
+              LOG.atTrace().addKeyValue("done", closed.isSuccess()).log("Connection closed"));
     } else {
       connection.close();
     }

@@ -76,14 +76,11 @@ final class MasterForwarding implements AutoCloseable {
     connect(request, 0)
         .compose(masterRequest -> sendRequest(routing, masterRequest))
         .compose(masterResponse -> relayResponse(routing, masterResponse))
-        .onFailure(
-            failure -> {
-              boolean hasCode = failure instanceof TrainyardException;
-              routing.fail(
-                  hasCode
-                      ? failure
-                      : unavailable("The master did not finish its answer.", failure));
-            });
+        .onFailure(failure -> {
+          boolean hasCode = failure instanceof TrainyardException;
+          routing.fail(
+              hasCode ? failure : unavailable("The master did not finish its answer.", failure));
+        });
   }
 
   private Future<HttpClientRequest> connect(HttpServerRequest request, int index) {
@@ -114,12 +111,11 @@ final class MasterForwarding implements AutoCloseable {
     HttpServerRequest request = routing.request();
     copyHeaders(request.headers(), masterRequest.headers());
     masterRequest.putHeader(FORWARDED, "1");
-    routing.addEndHandler(
-        end -> {
-          if (end.failed()) {
-            masterRequest.reset();
-          }
-        });
+    routing.addEndHandler(end -> {
+      if (end.failed()) {
+        masterRequest.reset();
+      }
+    });
     if (!RequestBodyReader.hasBody(request)) {
       request.resume();
       return masterRequest.send();
@@ -147,12 +143,11 @@ final class MasterForwarding implements AutoCloseable {
   }
 
   private static void copyHeaders(MultiMap from, MultiMap to) {
-    from.forEach(
-        header -> {
-          if (!OMITTED_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))) {
-            to.add(header.getKey(), header.getValue());
-          }
-        });
+    from.forEach(header -> {
+      if (!OMITTED_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))) {
+        to.add(header.getKey(), header.getValue());
+      }
+    });
   }
 
   private static TrainyardException unavailable(String detail, @Nullable Throwable cause) {

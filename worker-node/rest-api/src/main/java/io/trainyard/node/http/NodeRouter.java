@@ -192,17 +192,16 @@ record NodeRouter(
     ServedRoutes.methodsOf(route).forEach(method -> bound.method(HttpMethod.valueOf(method)));
     bound
         .setName(route.name())
-        .handler(
-            context -> {
-              HttpMetrics.setRoute(context, route);
-              if (guard != null) {
-                guard.handle(route, context, handler);
-              } else if (AccessFilter.needsMaster(context)) {
-                forwarding.forward(context);
-              } else {
-                handler.handle(context);
-              }
-            });
+        .handler(context -> {
+          HttpMetrics.setRoute(context, route);
+          if (guard != null) {
+            guard.handle(route, context, handler);
+          } else if (AccessFilter.needsMaster(context)) {
+            forwarding.forward(context);
+          } else {
+            handler.handle(context);
+          }
+        });
   }
 
   private static void addCommonHeaders(RoutingContext context) {

@@ -75,14 +75,13 @@ public record RequestBodyReader(HttpLimits limits) {
         context
             .vertx()
             .setTimer(limits.bodyTimeout().toMillis(), id -> promise.tryFail(timedOut()));
-    request.handler(
-        part -> {
-          if (collected.length() + part.length() > maxBytes) {
-            promise.tryFail(tooLarge(json, maxBytes));
-          } else {
-            collected.appendBuffer(part);
-          }
-        });
+    request.handler(part -> {
+      if (collected.length() + part.length() > maxBytes) {
+        promise.tryFail(tooLarge(json, maxBytes));
+      } else {
+        collected.appendBuffer(part);
+      }
+    });
     request.endHandler(end -> promise.tryComplete(collected.getBytes()));
     request.exceptionHandler(promise::tryFail);
     return promise.future().onComplete(done -> context.vertx().cancelTimer(timer));

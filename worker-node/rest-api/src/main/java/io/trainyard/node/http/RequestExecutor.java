@@ -88,10 +88,9 @@ public final class RequestExecutor implements AutoCloseable {
         };
     return execute(context, timed)
         .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof TimeoutException ? timedOut(timeout, failure) : failure));
+        .recover(failure ->
+            Future.failedFuture(
+                failure instanceof TimeoutException ? timedOut(timeout, failure) : failure));
   }
 
   private TrainyardException timedOut(Duration timeout, @Nullable Throwable cause) {

@@ -37,10 +37,9 @@ public final class RequestJsonReader {
         @Override
         protected Boolean computeValue(Class<?> type) {
           return Arrays.stream(type.getRecordComponents())
-              .anyMatch(
-                  component ->
-                      isForFurtherFields(component)
-                          || (component.getType().isRecord() && get(component.getType())));
+              .anyMatch(component ->
+                  isForFurtherFields(component)
+                      || (component.getType().isRecord() && get(component.getType())));
         }
       };
 
@@ -134,10 +133,10 @@ public final class RequestJsonReader {
       object = typeOf(name, object);
     }
     if (type.getPackage().equals(ScriptReport.class.getPackage())) {
-      return formOf(typeOf(path.get(path.size() - 1), object));
+      return formOf(typeOf(path.getLast(), object));
     }
     if (type == VersionRequest.class) {
-      return switch (path.get(path.size() - 1)) {
+      return switch (path.getLast()) {
         case "index", "line", "part" -> "a whole number";
         case "corrections", "additions" -> "a list of objects";
         case "classes", "cells" -> "an object with texts";
@@ -146,7 +145,7 @@ public final class RequestJsonReader {
       };
     }
     // Objects without their own record contain only texts.
-    return object.isRecord() ? allowed(path.get(path.size() - 1)) : "a text";
+    return object.isRecord() ? allowed(path.getLast()) : "a text";
   }
 
   /** The type of a field inside a list or a map is not known here. */

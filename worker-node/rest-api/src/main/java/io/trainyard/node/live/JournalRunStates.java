@@ -44,14 +44,13 @@ public record JournalRunStates(Journal journal) {
    * @param onOldEnd called with the id of each run that ended before that
    */
   void listen(Consumer<RunStateChange> onChange, Consumer<String> onOldEnd) {
-    journal.listen(
-        (entry, decision, registry) -> {
-          if (decision.counted()
-              && entry.event() instanceof JournalEvent.RunEvent event
-              && !changesNoState(event)) {
-            registry.find(event.runId()).ifPresent(run -> report(run, entry, onChange, onOldEnd));
-          }
-        });
+    journal.listen((entry, decision, registry) -> {
+      if (decision.counted()
+          && entry.event() instanceof JournalEvent.RunEvent event
+          && !changesNoState(event)) {
+        registry.find(event.runId()).ifPresent(run -> report(run, entry, onChange, onOldEnd));
+      }
+    });
   }
 
   /** A starting node replays many more changes than it keeps for its streams. */

@@ -110,11 +110,9 @@ public final class LiveStream implements EventStreams, AutoCloseable {
     StreamCursor resumed = lastEventId == null ? null : idCodec.read(lastEventId).orElse(null);
     StreamCursor start =
         (tailReader.awaitStart() ? catchUp.startCursor(scope) : Optional.<StreamCursor>empty())
-            .orElseThrow(
-                () ->
-                    new TrainyardException(
-                        ErrorCode.KAFKA_UNAVAILABLE,
-                        "The event stream is not ready yet; try again."));
+            .orElseThrow(() ->
+                new TrainyardException(
+                    ErrorCode.KAFKA_UNAVAILABLE, "The event stream is not ready yet; try again."));
     LiveSubscription stream =
         new LiveSubscription(
             scope, idCodec, resumed == null ? start : resumed, subscriber, this, limits);
@@ -134,12 +132,11 @@ public final class LiveStream implements EventStreams, AutoCloseable {
     StreamScope scope = StreamScope.of(runId);
     return catchUp
         .startCursor(scope)
-        .map(
-            cursor -> {
-              cursor.advance(scope.telemetrySources().get(0), metricsOffset);
-              cursor.advance(scope.telemetrySources().get(1), logsOffset);
-              return new EventIdCodec(clusterId, scope).write(cursor);
-            });
+        .map(cursor -> {
+          cursor.advance(scope.telemetrySources().get(0), metricsOffset);
+          cursor.advance(scope.telemetrySources().get(1), logsOffset);
+          return new EventIdCodec(clusterId, scope).write(cursor);
+        });
   }
 
   private synchronized void register(LiveSubscription stream) {
@@ -268,7 +265,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
 
   private static void later(ScheduledThreadPoolExecutor pool, Runnable task, long delayMillis) {
     if (!pool.isShutdown()) {
-      var unused = pool.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+      var _ = pool.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
     }
   }
 }

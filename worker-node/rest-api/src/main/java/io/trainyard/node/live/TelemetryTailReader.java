@@ -105,11 +105,10 @@ final class TelemetryTailReader implements AutoCloseable {
     reader.assign(PARTITIONS);
     Map<Partition, Long> ends = reader.endOffsets(PARTITIONS);
     StreamCursor at = StreamCursor.zero();
-    ends.forEach(
-        (partition, end) -> {
-          reader.seek(partition, end);
-          at.set(StreamSources.sourceOf(partition), end);
-        });
+    ends.forEach((partition, end) -> {
+      reader.seek(partition, end);
+      at.set(StreamSources.sourceOf(partition), end);
+    });
     broadcaster.startAt(at);
     started.countDown();
   }

@@ -59,11 +59,9 @@ record ObjectSection(List<AssessedItem> items) {
 
   List<Card> cards() {
     return items.stream()
-        .map(
-            item ->
-                new Card(
-                    new ShownItem(item.place()),
-                    Objects.requireNonNullElse(item.boxes(), List.of())))
+        .map(item ->
+            new Card(
+                new ShownItem(item.place()), Objects.requireNonNullElse(item.boxes(), List.of())))
         .toList();
   }
 }

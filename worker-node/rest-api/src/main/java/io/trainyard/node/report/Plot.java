@@ -94,9 +94,8 @@ final class Plot {
   /** Returns one mark for each name, and prefers a line to dots. */
   List<Mark> legend() {
     Map<String, Mark> named = new LinkedHashMap<>();
-    marks.forEach(
-        mark ->
-            named.merge(mark.name(), mark, (first, next) -> first.radius() == null ? first : next));
+    marks.forEach(mark ->
+        named.merge(mark.name(), mark, (first, next) -> first.radius() == null ? first : next));
     return List.copyOf(named.values());
   }
 

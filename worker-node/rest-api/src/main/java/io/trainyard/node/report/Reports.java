@@ -95,12 +95,11 @@ public record Reports(
   private List<Metric.Epoch> epochs(RunView run) {
     List<Metric.Epoch> epochs = new ArrayList<>();
     runs.metrics(run.runId(), Runs.MIN_SAMPLED_POINTS)
-        .forEach(
-            metric -> {
-              if (metric instanceof Metric.Epoch epoch) {
-                epochs.add(epoch);
-              }
-            });
+        .forEach(metric -> {
+          if (metric instanceof Metric.Epoch epoch) {
+            epochs.add(epoch);
+          }
+        });
     return epochs;
   }
 }

@@ -22,11 +22,10 @@ record ShownClip(String wav) {
   List<Bar> bars() {
     float[] peaks = Waveform.peaks(samples(), BARS);
     return IntStream.range(0, BARS)
-        .mapToObj(
-            x -> {
-              int length = Math.max(1, Math.round(peaks[x] * HEIGHT));
-              return new Bar(x, (HEIGHT - length) / 2, length);
-            })
+        .mapToObj(x -> {
+          int length = Math.max(1, Math.round(peaks[x] * HEIGHT));
+          return new Bar(x, (HEIGHT - length) / 2, length);
+        })
         .toList();
   }
 

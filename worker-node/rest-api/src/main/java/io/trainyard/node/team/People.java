@@ -58,10 +58,8 @@ public record People(TokenRows rows) {
         .filter(People::isPerson)
         .reduce((older, newer) -> newer)
         .map(TokenView::grant)
-        .map(
-            grant ->
-                new Person(
-                    name, Objects.requireNonNull(grant.role()), grant.maxBytes(), null, tokens));
+        .map(grant ->
+            new Person(name, Objects.requireNonNull(grant.role()), grant.maxBytes(), null, tokens));
   }
 
   /** Returns empty if the token is unknown or revoked. */
@@ -131,13 +129,12 @@ public record People(TokenRows rows) {
 
   private Person require(String name) {
     return find(Person.checkName(name))
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.PERSON_NOT_FOUND,
-                    "Nobody is called \""
-                        + Words.printable(name)
-                        + "\"; `trainyard people` lists the people."));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.PERSON_NOT_FOUND,
+                "Nobody is called \""
+                    + Words.printable(name)
+                    + "\"; `trainyard people` lists the people."));
   }
 
   private static PersonToken token(TokenView row, @Nullable String secret) {

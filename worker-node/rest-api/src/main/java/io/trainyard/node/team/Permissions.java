@@ -154,14 +154,13 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
         .get()
         .withLabel(label)
         .map(Run::person)
-        .or(
-            () ->
-                people()
-                    .rows()
-                    .all()
-                    .filter(row -> label.equals(row.label()))
-                    .findAny()
-                    .map(row -> Person.HOST));
+        .or(() ->
+            people()
+                .rows()
+                .all()
+                .filter(row -> label.equals(row.label()))
+                .findAny()
+                .map(row -> Person.HOST));
   }
 
   private void refuse(Route route, Caller caller, String subject, TrainyardException refusal) {

@@ -76,14 +76,13 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
    * an upload.
    */
   void refuseUnknown(Map<String, String> path) {
-    path.forEach(
-        (kind, reference) -> {
-          ErrorCode code = UNKNOWN.get(kind);
-          if (code != null && !(kind.equals("run") && registry.removed().contains(reference))) {
-            throw new TrainyardException(
-                code, "There is no " + kind + " " + Words.printable(reference) + ".");
-          }
-        });
+    path.forEach((kind, reference) -> {
+      ErrorCode code = UNKNOWN.get(kind);
+      if (code != null && !(kind.equals("run") && registry.removed().contains(reference))) {
+        throw new TrainyardException(
+            code, "There is no " + kind + " " + Words.printable(reference) + ".");
+      }
+    });
   }
 
   private Optional<Thing> run(Function<Predicate<Run>, Optional<Run>> among) {
@@ -91,12 +90,11 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
         .apply(run -> run.person().equals(person.name()))
         .or(() -> among.apply(run -> run.person().equals(Person.HOST)))
         .or(() -> among.apply(run -> true))
-        .map(
-            run ->
-                new Thing(
-                    run.id(),
-                    Objects.requireNonNullElse(run.annotations().name(), run.id()),
-                    run.spec().submittedBy()));
+        .map(run ->
+            new Thing(
+                run.id(),
+                Objects.requireNonNullElse(run.annotations().name(), run.id()),
+                run.spec().submittedBy()));
   }
 
   private Optional<Thing> search(String reference) {
@@ -105,16 +103,14 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
         .find(reference)
         .or(() -> searchNamed(reference, person.name()))
         .or(() -> searchNamed(reference, Person.HOST))
-        .or(
-            () ->
-                NotFound.asEmpty(
-                    ErrorCode.SEARCH_NOT_FOUND, () -> SearchLookup.find(registry, reference)))
-        .map(
-            search ->
-                new Thing(
-                    search.id(),
-                    Objects.requireNonNullElse(search.spec().run().name(), search.id()),
-                    search.spec().run().submittedBy()));
+        .or(() ->
+            NotFound.asEmpty(
+                ErrorCode.SEARCH_NOT_FOUND, () -> SearchLookup.find(registry, reference)))
+        .map(search ->
+            new Thing(
+                search.id(),
+                Objects.requireNonNullElse(search.spec().run().name(), search.id()),
+                search.spec().run().submittedBy()));
   }
 
   private Optional<Search> searchNamed(String name, String owner) {
@@ -146,12 +142,11 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
 
   private Optional<Thing> datasetCalled(String reference) {
     return NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> datasets.find(reference))
-        .map(
-            view ->
-                new Thing(
-                    reference,
-                    view.hasName(reference) ? reference : view.versionName(),
-                    view.submittedBy()));
+        .map(view ->
+            new Thing(
+                reference,
+                view.hasName(reference) ? reference : view.versionName(),
+                view.submittedBy()));
   }
 
   private Optional<Thing> upload(String id) {

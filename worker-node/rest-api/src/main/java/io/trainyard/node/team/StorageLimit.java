@@ -33,14 +33,13 @@ public record StorageLimit(
   public List<Person> usage() {
     List<DatasetView> stored = people.exist() ? datasets.get() : List.of();
     return people.list().stream()
-        .map(
-            person ->
-                new Person(
-                    person.name(),
-                    person.role(),
-                    person.maxBytes(),
-                    usedBytes(person, stored.stream()),
-                    person.tokens()))
+        .map(person ->
+            new Person(
+                person.name(),
+                person.role(),
+                person.maxBytes(),
+                usedBytes(person, stored.stream()),
+                person.tokens()))
         .toList();
   }
 

@@ -32,7 +32,7 @@ final class FakeBackend {
     requests.add(request);
     Supplier<Object> other = otherAnswer;
     if (other != null) {
-      var unused = other.get();
+      var _ = other.get();
     }
   }
 

@@ -49,10 +49,9 @@ abstract class MasterRoutesFixture {
         Stream.of(Route.values())
             .filter(route -> route.answers() != Route.Answers.WORKER)
             .filter(route -> route.method().equals("GET") && route != Route.LOG_STREAM)
-            .map(
-                route ->
-                    route == Route.ENCODER_FILE
-                        ? route.with("minilm", "tokenizer.json")
-                        : route.with("x")));
+            .map(route ->
+                route == Route.ENCODER_FILE
+                    ? route.with("minilm", "tokenizer.json")
+                    : route.with("x")));
   }
 }

@@ -72,7 +72,7 @@ class ReportRouteTest {
   private void failLookups(ErrorCode ofDataset) {
     node.fakeBackend.otherAnswer =
         () -> {
-          String request = node.receivedRequests().get(node.receivedRequests().size() - 1);
+          String request = node.receivedRequests().getLast();
           if (request.startsWith("dataset ") || request.startsWith("model ")) {
             throw new TrainyardException(
                 request.startsWith("model ") ? ErrorCode.MODEL_NOT_FOUND : ofDataset, "Not there.");

@@ -20,21 +20,20 @@ class RequestExecutorTest {
       CompletableFuture<Void> end = new CompletableFuture<>();
       Context context = vertx.getOrCreateContext();
 
-      context.runOnContext(
-          now -> {
-            var outcome =
-                executor.execute(
-                    context,
-                    () -> {
-                      context.runOnContext(then -> results.add("body"));
-                      return "end";
-                    });
-            // The executor has one thread, so the first task is finished when this one runs.
-            CompletableFuture<Void> over = new CompletableFuture<>();
-            executor.execute(context, () -> over.complete(null));
-            over.join();
-            outcome.onSuccess(results::add).onComplete(done -> end.complete(null));
-          });
+      context.runOnContext(now -> {
+        var outcome =
+            executor.execute(
+                context,
+                () -> {
+                  context.runOnContext(then -> results.add("body"));
+                  return "end";
+                });
+        // The executor has one thread, so the first task is finished when this one runs.
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        executor.execute(context, () -> over.complete(null));
+        over.join();
+        outcome.onSuccess(results::add).onComplete(done -> end.complete(null));
+      });
 
       end.get(30, TimeUnit.SECONDS);
       assertThat(results).containsExactly("body", "end");

@@ -81,10 +81,9 @@ class RunMetricsRouteTest {
     version = "1";
     serve(action -> action.accept(point(1)));
     String tag = node.get(PATH).headers().firstValue("ETag").orElseThrow();
-    serve(
-        action -> {
-          throw new AssertionError("read");
-        });
+    serve(action -> {
+      throw new AssertionError("read");
+    });
 
     HttpResponse<String> unchanged =
         node.client.send(
@@ -98,13 +97,11 @@ class RunMetricsRouteTest {
   @Test
   void csvHasALineForEachMetricAndItsOwnTag() throws Exception {
     version = "1";
-    serve(
-        action -> {
-          action.accept(point(1));
-          action.accept(
-              new Metric.Epoch(
-                  "r", 1, 2, "=w", 1, 1, 1, 0.4, 0.6, null, 2, 800, Instant.EPOCH, 12.5));
-        });
+    serve(action -> {
+      action.accept(point(1));
+      action.accept(
+          new Metric.Epoch("r", 1, 2, "=w", 1, 1, 1, 0.4, 0.6, null, 2, 800, Instant.EPOCH, 12.5));
+    });
     String jsonTag = node.get(PATH).headers().firstValue("ETag").orElseThrow();
 
     HttpResponse<String> csv =
@@ -121,10 +118,9 @@ class RunMetricsRouteTest {
   @Test
   void anErrorHasNoTag() throws Exception {
     version = "1";
-    serve(
-        action -> {
-          throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "test");
-        });
+    serve(action -> {
+      throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "test");
+    });
 
     HttpResponse<String> error = node.get(PATH);
 
@@ -149,13 +145,12 @@ class RunMetricsRouteTest {
   @Test
   void readsNoFasterThanTheClient() throws Exception {
     CompletableFuture<Boolean> allRead = new CompletableFuture<>();
-    serve(
-        action -> {
-          for (int i = 1; i <= MANY; i++) {
-            action.accept(point(i));
-          }
-          allRead.complete(true);
-        });
+    serve(action -> {
+      for (int i = 1; i <= MANY; i++) {
+        action.accept(point(i));
+      }
+      allRead.complete(true);
+    });
 
     try (InputStream body = open().body()) {
       MappingIterator<Metric> metrics = Json.elements(body, "metrics", Metric.class);
@@ -171,13 +166,12 @@ class RunMetricsRouteTest {
 
   @Test
   void breaksOffIfTheRestCannotBeRead() throws Exception {
-    serve(
-        action -> {
-          for (int i = 1; i <= 5_000; i++) {
-            action.accept(point(i));
-          }
-          throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "test");
-        });
+    serve(action -> {
+      for (int i = 1; i <= 5_000; i++) {
+        action.accept(point(i));
+      }
+      throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "test");
+    });
 
     try (InputStream body = open().body()) {
       assertThatThrownBy(body::readAllBytes).isInstanceOf(IOException.class);
@@ -186,10 +180,9 @@ class RunMetricsRouteTest {
 
   @Test
   void answersWithTheProblemIfNothingCanBeRead() throws Exception {
-    serve(
-        action -> {
-          throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "test");
-        });
+    serve(action -> {
+      throw new TrainyardException(ErrorCode.CASSANDRA_UNAVAILABLE, "test");
+    });
 
     assertThat(TestWebServer.problem(node.get(PATH)).code())
         .isEqualTo(ErrorCode.CASSANDRA_UNAVAILABLE);

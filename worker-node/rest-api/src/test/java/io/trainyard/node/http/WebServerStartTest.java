@@ -17,10 +17,8 @@ class WebServerStartTest {
   @Test
   void aPortInUsePreventsTheStartWithOneSentence(@TempDir Path home) {
     try (TestWebServer first = new TestWebServer(home, Role.MASTER)) {
-      assertThatThrownBy(
-              () ->
-                  new TestWebServer(home, Role.MASTER, "trainyard.http.port=" + first.port())
-                      .close())
+      assertThatThrownBy(() ->
+              new TestWebServer(home, Role.MASTER, "trainyard.http.port=" + first.port()).close())
           .isInstanceOf(WebServerStartException.class)
           .hasMessageContaining("127.0.0.1:" + first.port())
           .hasMessageContaining("trainyard.http.port")
@@ -51,10 +49,9 @@ class WebServerStartTest {
     node.close();
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .extracting(Thread::getName)
-                    .noneMatch(name -> name.startsWith("http-") || name.startsWith("vert.x-")));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .noneMatch(name -> name.startsWith("http-") || name.startsWith("vert.x-")));
   }
 }

@@ -25,7 +25,7 @@ public record KeptCheckpoints(
 
   /** Returns the checkpoint that the next attempt continues from, if it is intact. */
   public Optional<Checkpoint> newest() {
-    return kept.isEmpty() ? Optional.empty() : Optional.of(kept.get(kept.size() - 1));
+    return kept.isEmpty() ? Optional.empty() : Optional.of(kept.getLast());
   }
 
   /** Returns the first checkpoint with the best validation score. */

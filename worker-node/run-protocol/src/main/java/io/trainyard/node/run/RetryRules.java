@@ -50,16 +50,14 @@ final class RetryRules {
   static Optional<Transition> apply(
       RunEventContext context, RunPhase.Owned owned, OwnerEvent event) {
     return interruption(event)
-        .map(
-            ended ->
-                switch (owned.intent()) {
-                  case CANCEL ->
-                      context.cancelled(
-                          close(context, Attempt.Outcome.CANCELLED, ended), owned.why());
-                  case PAUSE ->
-                      context.paused(close(context, Attempt.Outcome.PAUSED, ended), owned.why());
-                  case RUN -> retry(context, ended);
-                });
+        .map(ended ->
+            switch (owned.intent()) {
+              case CANCEL ->
+                  context.cancelled(close(context, Attempt.Outcome.CANCELLED, ended), owned.why());
+              case PAUSE ->
+                  context.paused(close(context, Attempt.Outcome.PAUSED, ended), owned.why());
+              case RUN -> retry(context, ended);
+            });
   }
 
   private static Optional<Interruption> interruption(OwnerEvent event) {

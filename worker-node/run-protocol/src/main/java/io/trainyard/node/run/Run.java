@@ -190,7 +190,7 @@ public record Run(
   }
 
   public Optional<Attempt> lastAttempt() {
-    return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.get(attempts.size() - 1));
+    return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
   }
 
   /** The state to continue from: the newest checkpoint, else the one it was submitted with. */
@@ -266,11 +266,10 @@ public record Run(
   }
 
   Run withoutModel() {
-    return copy(
-        parts -> {
-          parts.modelRemoved = true;
-          parts.checkpoints = checkpoints.none();
-        });
+    return copy(parts -> {
+      parts.modelRemoved = true;
+      parts.checkpoints = checkpoints.none();
+    });
   }
 
   /** Returns the run as it is after its search was removed. */

@@ -61,7 +61,7 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
   }
 
   Attempt lastAttempt() {
-    return run.attempts().get(run.attempts().size() - 1);
+    return run.attempts().getLast();
   }
 
   Run withClosedAttempt(Attempt.Outcome how, @Nullable String why, @Nullable Long lastIteration) {

@@ -117,7 +117,7 @@ public final class RunViews {
       @Nullable RunProgress progress, @Nullable RunResult result) {
     if (result != null) {
       List<WorkerCountChange> changes = result.workers();
-      return changes == null || changes.isEmpty() ? 1 : changes.get(changes.size() - 1).workers();
+      return changes == null || changes.isEmpty() ? 1 : changes.getLast().workers();
     }
     if (progress == null || progress.phase() == RunProgress.Phase.LOADING) {
       return null;

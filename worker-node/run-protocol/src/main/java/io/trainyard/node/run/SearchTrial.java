@@ -46,7 +46,7 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
   }
 
   public Optional<Report> lastReport() {
-    return reports.isEmpty() ? Optional.empty() : Optional.of(reports.get(reports.size() - 1));
+    return reports.isEmpty() ? Optional.empty() : Optional.of(reports.getLast());
   }
 
   /** Returns the last reported epoch; 0 before the first report. */

@@ -43,9 +43,8 @@ public record SteeringList(PVector<Steering> requests) {
    */
   public List<Steering> plan() {
     return requests.stream()
-        .filter(
-            steering ->
-                isLatest(steering) || (steering.applied() && pending(steering.key()).isEmpty()))
+        .filter(steering ->
+            isLatest(steering) || (steering.applied() && pending(steering.key()).isEmpty()))
         .toList();
   }
 

@@ -42,7 +42,7 @@ class RunQueueTest {
         finish(running.remove(random.nextInt(slots)));
       }
       running.add(start());
-      people.add(journal.run(running.get(running.size() - 1)).person());
+      people.add(journal.run(running.getLast()).person());
     }
 
     assertThat(people.subList(0, 30)).doesNotHaveDuplicates();

@@ -205,6 +205,6 @@ public final class Conv2dLayers implements Layer {
   }
 
   private Conv2dShape last() {
-    return shapes.get(shapes.size() - 1);
+    return shapes.getLast();
   }
 }

@@ -54,7 +54,7 @@ final class Conv2dStack {
 
   Conv2dStack(List<Conv2dShape> shapes) {
     Conv2dShape first = shapes.get(0);
-    Conv2dShape last = shapes.get(shapes.size() - 1);
+    Conv2dShape last = shapes.getLast();
     this.shapes = shapes;
     this.forwards = shapes.stream().map(Conv2dMaxPoolRelu::new).toList();
     this.inputOrder = transposeOrder(first.inChannels(), first.height() * first.width());

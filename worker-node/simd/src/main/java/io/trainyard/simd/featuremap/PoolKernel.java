@@ -30,12 +30,10 @@ public final class PoolKernel {
             .toArray();
     this.windows =
         IntStream.iterate(0, at -> at < output.size(), at -> at + LANES)
-            .map(
-                at ->
-                    pool.stride()
-                            * (at / output.rowSize() * rowSize
-                                + at / stride % output.width() * stride)
-                        + at % stride)
+            .map(at ->
+                pool.stride()
+                        * (at / output.rowSize() * rowSize + at / stride % output.width() * stride)
+                    + at % stride)
             .toArray();
   }
 

@@ -40,12 +40,9 @@ class Conv2dLayersTest {
   @Test
   void refusesItemsThatAreTooSmall() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new Conv2dLayers(
-                    new LayerParameters(FloatBuffer.allocate(0), 0),
-                    List.of(1, 9, 20),
-                    List.of(4, 4)))
+        .isThrownBy(() ->
+            new Conv2dLayers(
+                new LayerParameters(FloatBuffer.allocate(0), 0), List.of(1, 9, 20), List.of(4, 4)))
         .withMessageContaining("3x9x4");
   }
 

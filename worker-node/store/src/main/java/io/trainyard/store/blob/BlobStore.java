@@ -52,13 +52,11 @@ public final class BlobStore {
   public BlobRecord put(BlobKind kind, ByteBuffer raw, Map<String, String> attributes) {
     String id = Checksums.sha256(raw);
     return reuse(id, attributes)
-        .orElseGet(
-            () -> {
-              ByteBuffer stored = kind.codec().encode(raw);
-              BlobRecord blob =
-                  newRecord(id, kind, raw.remaining(), stored.remaining(), attributes);
-              return write(blob, BlobContent.of(stored));
-            });
+        .orElseGet(() -> {
+          ByteBuffer stored = kind.codec().encode(raw);
+          BlobRecord blob = newRecord(id, kind, raw.remaining(), stored.remaining(), attributes);
+          return write(blob, BlobContent.of(stored));
+        });
   }
 
   /** An under-replicated, damaged or unreferenced blob must be written again in full. */
@@ -91,7 +89,7 @@ public final class BlobStore {
         blob.codec() == BlobCompression.NONE
             ? out -> source.storage.copyTo(blob, out)
             : BlobContent.of(source.readIntact(blob).bytes());
-    var unused = write(blob.withAttribute(BlobRecord.DAMAGED_SINCE, null), stored);
+    var _ = write(blob.withAttribute(BlobRecord.DAMAGED_SINCE, null), stored);
   }
 
   private EncodedBlob readIntact(BlobRecord blob) {

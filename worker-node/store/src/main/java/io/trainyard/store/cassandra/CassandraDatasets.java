@@ -93,11 +93,9 @@ public final class CassandraDatasets implements DatasetTable {
   private static Optional<DatasetRow> toDatasetRow(Row row) {
     Set<String> sources = row.getSet("sources", String.class);
     return Optional.ofNullable(row.getString("description"))
-        .map(
-            view ->
-                new DatasetRow(
-                    StoredJson.read(view, DatasetView.class),
-                    sources == null ? Set.of() : sources));
+        .map(view ->
+            new DatasetRow(
+                StoredJson.read(view, DatasetView.class), sources == null ? Set.of() : sources));
   }
 
   /**

@@ -74,13 +74,9 @@ public record CassandraEmbeddings(CassandraSession session) implements Embedding
     return session
         .readWithQuorum(session.bind(SELECT_KEYS, chunkId).setPageSize(KEYS_PER_PAGE))
         .stream()
-        .map(
-            row ->
-                new EmbeddingKey(
-                    chunkId,
-                    Objects.requireNonNull(row.getString(0)),
-                    row.getInt(1),
-                    row.getInt(2)))
+        .map(row ->
+            new EmbeddingKey(
+                chunkId, Objects.requireNonNull(row.getString(0)), row.getInt(1), row.getInt(2)))
         .toList();
   }
 

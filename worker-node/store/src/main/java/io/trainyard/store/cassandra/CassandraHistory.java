@@ -180,9 +180,8 @@ public final class CassandraHistory implements HistoryTable {
       }
     }
     return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(CassandraFailures.toTrainyardException(failure)));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(CassandraFailures.toTrainyardException(failure)));
   }
 
   /** All rows are in one partition, so the batch is one write for the coordinator. */

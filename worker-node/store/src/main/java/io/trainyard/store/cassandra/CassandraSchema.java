@@ -160,16 +160,15 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
   private void createAll(List<String> missing, Optional<Node> one) {
     List<CompletableFuture<?>> changes = new ArrayList<>();
     tables()
-        .forEach(
-            (table, columns) -> {
-              if (missing.contains(table)) {
-                SimpleStatement change = ddlStatement(createTable(table, columns));
-                changes.add(
-                    session
-                        .executeAsync(one.map(change::setNode).orElse(change))
-                        .toCompletableFuture());
-              }
-            });
+        .forEach((table, columns) -> {
+          if (missing.contains(table)) {
+            SimpleStatement change = ddlStatement(createTable(table, columns));
+            changes.add(
+                session
+                    .executeAsync(one.map(change::setNode).orElse(change))
+                    .toCompletableFuture());
+          }
+        });
     CassandraSession.await(CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new)));
   }
 
@@ -220,13 +219,11 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
     session
         .getMetadata()
         .getKeyspace(KEYSPACE)
-        .ifPresent(
-            keyspace ->
-                keyspace
-                    .getTables()
-                    .forEach(
-                        (name, table) ->
-                            TableFormat.check(name.asInternal(), table.getOptions().get(COMMENT))));
+        .ifPresent(keyspace ->
+            keyspace
+                .getTables()
+                .forEach((name, table) ->
+                    TableFormat.check(name.asInternal(), table.getOptions().get(COMMENT))));
   }
 
   public List<String> missingTables() {

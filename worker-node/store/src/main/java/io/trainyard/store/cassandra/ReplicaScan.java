@@ -55,13 +55,12 @@ final class ReplicaScan {
       // A blob may once have had more parts.
       new TreeMap<>(replica.read(from))
           .headMap(end)
-          .forEach(
-              (part, stored) -> {
-                add(part, stored);
-                if (stored.hasValidChecksum()) {
-                  valid.put(part, stored.bytes());
-                }
-              });
+          .forEach((part, stored) -> {
+            add(part, stored);
+            if (stored.hasValidChecksum()) {
+              valid.put(part, stored.bytes());
+            }
+          });
       return valid;
     }
 

@@ -57,7 +57,7 @@ record BlobFiles(Path folder, Database database, Retry retry) implements BlobByt
     try (OutputStream out = new BufferedOutputStream(reportingFailures(file), BUFFER_BYTES)) {
       content.writeTo(out);
       out.flush();
-      var unused = attempt(() -> publish(file, unfinished, id));
+      var _ = attempt(() -> publish(file, unfinished, id));
     } finally {
       delete(unfinished);
     }

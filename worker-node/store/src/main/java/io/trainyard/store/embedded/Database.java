@@ -99,7 +99,7 @@ final class Database implements AutoCloseable {
   }
 
   void change(Durability durability, Change change) {
-    var unused =
+    var _ =
         write(
             durability,
             sql -> {
@@ -160,7 +160,7 @@ final class Database implements AutoCloseable {
   /** Only this shortens the file, and SQLite does it by itself only after many writes. */
   private synchronized void checkpoint() {
     try {
-      var unused = writer.number("PRAGMA wal_checkpoint(PASSIVE)");
+      var _ = writer.number("PRAGMA wal_checkpoint(PASSIVE)");
     } catch (SQLException e) {
       throw failure(e);
     }

@@ -23,12 +23,11 @@ record DatabaseFile(Path path) {
 
   /** Reads the whole file. */
   boolean isIntact() throws SQLException, IOException {
-    return holdsUndamaged(
-        sql -> {
-          Schema.knownFormat(sql, path);
-          verify(sql);
-          return true;
-        });
+    return holdsUndamaged(sql -> {
+      Schema.knownFormat(sql, path);
+      verify(sql);
+      return true;
+    });
   }
 
   /** Throws SQLITE_CORRUPT for damage, and also if the journal has lost records. */
@@ -49,12 +48,11 @@ record DatabaseFile(Path path) {
 
   /** Whether this journal begins with the whole journal of the other. False if one is damaged. */
   boolean continues(DatabaseFile earlier) throws SQLException, IOException {
-    return earlier.holdsUndamaged(
-        other -> {
-          long last =
-              other.number("SELECT coalesce(max(record_offset), -1) FROM records WHERE " + JOURNAL);
-          return stamp(other, last).equals(read(own -> stamp(own, last)));
-        });
+    return earlier.holdsUndamaged(other -> {
+      long last =
+          other.number("SELECT coalesce(max(record_offset), -1) FROM records WHERE " + JOURNAL);
+      return stamp(other, last).equals(read(own -> stamp(own, last)));
+    });
   }
 
   private static List<String> stamp(Sql sql, long offset) throws SQLException {

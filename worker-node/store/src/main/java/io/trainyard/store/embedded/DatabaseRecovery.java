@@ -71,11 +71,10 @@ public final class DatabaseRecovery {
   private boolean hasUnknownFiles() throws SQLException, IOException {
     List<String> files = BlobFiles.idsIn(folder.blobs());
     return !Set.copyOf(
-            database.read(
-                sql ->
-                    sql.query(
-                        "SELECT id FROM blobs WHERE record ->> 'kind' != 'MODEL' OR record ->> '$.attributes.run' NOT NULL",
-                        row -> row.getString(1))))
+            database.read(sql ->
+                sql.query(
+                    "SELECT id FROM blobs WHERE record ->> 'kind' != 'MODEL' OR record ->> '$.attributes.run' NOT NULL",
+                    row -> row.getString(1))))
         .containsAll(files);
   }
 
@@ -117,9 +116,8 @@ public final class DatabaseRecovery {
         && (copies.isEmpty() || !isAheadOfDatabase(new DatabaseFile(copies.get(0))))) {
       String read = "All runs, datasets and tokens could still be read from it";
       sources.add(new Source(own, own, read));
-      copies.forEach(
-          copy ->
-              sources.add(new Source(own, copy, read + ", but not the latest metrics and logs")));
+      copies.forEach(copy ->
+          sources.add(new Source(own, copy, read + ", but not the latest metrics and logs")));
       sources.add(new Source(own, null, read + ", but no metrics and logs"));
     }
     for (Path copy : copies) {

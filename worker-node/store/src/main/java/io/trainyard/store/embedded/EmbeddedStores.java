@@ -58,12 +58,11 @@ public final class EmbeddedStores implements Stores {
   @Override
   public void createTables() {
     if (folder.database().toFile().length() <= MAX_BYTES_CHECKED_AT_START) {
-      var unused =
-          database.read(
-              sql -> {
-                DatabaseFile.verify(sql);
-                return true;
-              });
+      var _ =
+          database.read(sql -> {
+            DatabaseFile.verify(sql);
+            return true;
+          });
     }
   }
 

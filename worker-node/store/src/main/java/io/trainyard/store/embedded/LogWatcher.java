@@ -91,7 +91,7 @@ final class LogWatcher implements AutoCloseable {
       // The health check reports it; a warning ten times a second would fill the disk.
       LOG.atDebug().setCause(e).log("The database cannot be read at the moment");
     }
-    var unused = thread.schedule(this::watch, pauseNanos(), TimeUnit.NANOSECONDS);
+    var _ = thread.schedule(this::watch, pauseNanos(), TimeUnit.NANOSECONDS);
   }
 
   private long pauseNanos() {

@@ -33,7 +33,7 @@ final class LoneExchange implements WorkerExchange {
   @Override
   public Optional<byte[]> pop(String list, Duration patience) {
     try {
-      var unused = closed.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = closed.await(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -43,14 +43,13 @@ record RecordTable(Database database) {
   }
 
   void restore(List<LogRecord> records) {
-    change(
-        sql -> {
-          for (LogRecord record : records) {
-            if (insert(sql, record.content(), record.timestamp()) != record.offset()) {
-              throw new LogException(record.partition() + " has other records", null);
-            }
-          }
-        });
+    change(sql -> {
+      for (LogRecord record : records) {
+        if (insert(sql, record.content(), record.timestamp()) != record.offset()) {
+          throw new LogException(record.partition() + " has other records", null);
+        }
+      }
+    });
   }
 
   private static long insert(Sql sql, NewRecord record, long at) throws SQLException {
@@ -84,22 +83,20 @@ record RecordTable(Database database) {
   /** The next records from this offset on; they start later if older ones were deleted. */
   List<LogRecord> read(Partition partition, long from, int limit) {
     int[] bytes = new int[1];
-    return read(
-        sql ->
-            sql.queryWhile(
-                record -> (bytes[0] += size(record)) < BYTES_PER_READ,
-                "SELECT record_offset, at, key, header, value FROM records WHERE topic = ?"
-                    + " AND part = ? AND record_offset >= ? ORDER BY record_offset LIMIT ?",
-                row ->
-                    new LogRecord(
-                        row.getLong(1),
-                        row.getLong(2),
-                        new NewRecord(
-                            partition, row.getString(3), row.getBytes(4), row.getBytes(5))),
-                partition.topic().name(),
-                partition.number(),
-                from,
-                limit));
+    return read(sql ->
+        sql.queryWhile(
+            record -> (bytes[0] += size(record)) < BYTES_PER_READ,
+            "SELECT record_offset, at, key, header, value FROM records WHERE topic = ?"
+                + " AND part = ? AND record_offset >= ? ORDER BY record_offset LIMIT ?",
+            row ->
+                new LogRecord(
+                    row.getLong(1),
+                    row.getLong(2),
+                    new NewRecord(partition, row.getString(3), row.getBytes(4), row.getBytes(5))),
+            partition.topic().name(),
+            partition.number(),
+            from,
+            limit));
   }
 
   private static int size(LogRecord record) {
@@ -110,17 +107,16 @@ record RecordTable(Database database) {
   /** Deletes some of the records before both a time and an offset; false if there is none. */
   boolean deleteOldest(Partition partition, long time, long offset) {
     List<Age> oldest =
-        read(
-            sql ->
-                sql.queryWhile(
-                    age -> age.at < time,
-                    "SELECT record_offset, at FROM records WHERE topic = ? AND part = ?"
-                        + " AND record_offset < ? ORDER BY record_offset LIMIT ?",
-                    row -> new Age(row.getLong(1), row.getLong(2)),
-                    partition.topic().name(),
-                    partition.number(),
-                    offset,
-                    DELETES_PER_TRANSACTION));
+        read(sql ->
+            sql.queryWhile(
+                age -> age.at < time,
+                "SELECT record_offset, at FROM records WHERE topic = ? AND part = ?"
+                    + " AND record_offset < ? ORDER BY record_offset LIMIT ?",
+                row -> new Age(row.getLong(1), row.getLong(2)),
+                partition.topic().name(),
+                partition.number(),
+                offset,
+                DELETES_PER_TRANSACTION));
     OptionalLong last = oldest.stream().filter(age -> age.at < time).mapToLong(Age::offset).max();
     last.ifPresent(expired -> skipTo(partition, expired + 1));
     return last.isPresent();
@@ -131,15 +127,13 @@ record RecordTable(Database database) {
   /** Deletes the records before an offset. The next record gets at least that offset. */
   void skipTo(Partition partition, long offset) {
     Object[] values = {partition.topic().name(), partition.number(), offset};
-    change(
-        sql -> {
-          sql.update(
-              "INSERT INTO partitions VALUES (?1, ?2, ?3, ?3) ON CONFLICT DO UPDATE"
-                  + " SET first_offset = max(first_offset, ?3), end_offset = max(end_offset, ?3)",
-              values);
-          sql.update(
-              "DELETE FROM records WHERE topic = ? AND part = ? AND record_offset < ?", values);
-        });
+    change(sql -> {
+      sql.update(
+          "INSERT INTO partitions VALUES (?1, ?2, ?3, ?3) ON CONFLICT DO UPDATE"
+              + " SET first_offset = max(first_offset, ?3), end_offset = max(end_offset, ?3)",
+          values);
+      sql.update("DELETE FROM records WHERE topic = ? AND part = ? AND record_offset < ?", values);
+    });
   }
 
   Map<Partition, Long> bookmarks(String group) {
@@ -150,31 +144,29 @@ record RecordTable(Database database) {
   }
 
   void saveBookmarks(String group, Map<Partition, Long> offsets) {
-    change(
-        sql -> {
-          for (Map.Entry<Partition, Long> next : offsets.entrySet()) {
-            Partition of = next.getKey();
-            sql.update(
-                "REPLACE INTO bookmarks VALUES (?, ?, ?, ?)",
-                group,
-                of.topic().name(),
-                of.number(),
-                next.getValue());
-          }
-        });
+    change(sql -> {
+      for (Map.Entry<Partition, Long> next : offsets.entrySet()) {
+        Partition of = next.getKey();
+        sql.update(
+            "REPLACE INTO bookmarks VALUES (?, ?, ?, ?)",
+            group,
+            of.topic().name(),
+            of.number(),
+            next.getValue());
+      }
+    });
   }
 
   /** The number of task readers among the senders of the latest heartbeats after a time. */
   int countTaskReadersSince(long time) {
     return Math.toIntExact(
-        read(
-            sql ->
-                sql.number(
-                    "SELECT count(*) FROM task_readers WHERE worker IN (SELECT key FROM"
-                        + " (SELECT key, at FROM records WHERE topic = ? AND part = 0"
-                        + " ORDER BY record_offset DESC LIMIT 500) WHERE at > ?)",
-                    Topics.HEARTBEATS.name(),
-                    time)));
+        read(sql ->
+            sql.number(
+                "SELECT count(*) FROM task_readers WHERE worker IN (SELECT key FROM"
+                    + " (SELECT key, at FROM records WHERE topic = ? AND part = 0"
+                    + " ORDER BY record_offset DESC LIMIT 500) WHERE at > ?)",
+                Topics.HEARTBEATS.name(),
+                time)));
   }
 
   /** Each worker id keeps one partition of the tasks; after the last one, they are used again. */

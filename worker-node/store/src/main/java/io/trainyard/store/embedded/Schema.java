@@ -30,7 +30,7 @@ final class Schema {
             file.resolveSibling("open.lock"),
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE)) {
-      var unused = turn.lock();
+      var _ = turn.lock();
       Sql sql = new Sql(file);
       try {
         prepare(sql, file);

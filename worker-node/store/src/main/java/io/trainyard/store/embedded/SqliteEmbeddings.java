@@ -30,17 +30,15 @@ record SqliteEmbeddings(Database database) implements EmbeddingRows {
   }
 
   private Optional<Stored> read(EmbeddingKey key) {
-    return database.read(
-        sql ->
-            sql.first(
-                "SELECT worker, bytes, crc32c FROM embeddings"
-                    + " WHERE chunk_id = ? AND embedding = ? AND first_item = ? AND items = ?",
-                row ->
-                    new Stored(row.getString(1), ByteBuffer.wrap(row.getBytes(2)), row.getInt(3)),
-                key.chunkId(),
-                key.embedding(),
-                key.firstItem(),
-                key.items()));
+    return database.read(sql ->
+        sql.first(
+            "SELECT worker, bytes, crc32c FROM embeddings"
+                + " WHERE chunk_id = ? AND embedding = ? AND first_item = ? AND items = ?",
+            row -> new Stored(row.getString(1), ByteBuffer.wrap(row.getBytes(2)), row.getInt(3)),
+            key.chunkId(),
+            key.embedding(),
+            key.firstItem(),
+            key.items()));
   }
 
   @Override

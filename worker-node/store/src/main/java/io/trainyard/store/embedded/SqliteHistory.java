@@ -91,7 +91,7 @@ record SqliteHistory(Database database) implements HistoryTable {
     Line last = new Line(Integer.MAX_VALUE, Long.MAX_VALUE, "", 0, "");
     for (List<Line> page = after(runId, last); !page.isEmpty(); page = after(runId, last)) {
       page.forEach(line -> action.accept(line.text));
-      last = page.get(page.size() - 1);
+      last = page.getLast();
     }
   }
 
@@ -115,12 +115,9 @@ record SqliteHistory(Database database) implements HistoryTable {
 
   @Override
   public Optional<byte[]> sample(String runId) {
-    return database.read(
-        sql ->
-            sql.first(
-                "SELECT sample FROM run_metric_samples WHERE run_id = ?",
-                r -> r.getBytes(1),
-                runId));
+    return database.read(sql ->
+        sql.first(
+            "SELECT sample FROM run_metric_samples WHERE run_id = ?", r -> r.getBytes(1), runId));
   }
 
   @Override

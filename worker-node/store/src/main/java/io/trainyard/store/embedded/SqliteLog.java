@@ -97,11 +97,10 @@ final class SqliteLog implements RecordLog, AutoCloseable {
 
   @Override
   public CompletableFuture<Long> endOffset(Partition partition) {
-    return ask(
-        () -> {
-          watcher.refresh();
-          return watcher.range(partition).end();
-        });
+    return ask(() -> {
+      watcher.refresh();
+      return watcher.range(partition).end();
+    });
   }
 
   @Override
@@ -112,11 +111,10 @@ final class SqliteLog implements RecordLog, AutoCloseable {
   @Override
   public CompletableFuture<Void> saveBookmarks(String group, Map<Partition, Long> offsets) {
     return CompletableFuture.allOf(
-        ask(
-            () -> {
-              table.saveBookmarks(group, offsets);
-              return offsets;
-            }));
+        ask(() -> {
+          table.saveBookmarks(group, offsets);
+          return offsets;
+        }));
   }
 
   private <T> CompletableFuture<T> ask(Supplier<T> request) {

@@ -167,12 +167,10 @@ final class SqliteLogReader implements LogReader {
   }
 
   private Map<Partition, Long> offsets(Collection<Partition> all, Function<Range, Long> offset) {
-    return ask(
-        () -> {
-          watcher.refresh();
-          return all.stream()
-              .collect(Collectors.toMap(p -> p, p -> offset.apply(watcher.range(p))));
-        });
+    return ask(() -> {
+      watcher.refresh();
+      return all.stream().collect(Collectors.toMap(p -> p, p -> offset.apply(watcher.range(p))));
+    });
   }
 
   /** A failure first waits a while for a change, because callers log it and try again at once. */
@@ -185,7 +183,7 @@ final class SqliteLogReader implements LogReader {
       try {
         changes.drainPermits();
         if (!wokenUp.get()) {
-          var unused = changes.tryAcquire(FAILURE_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+          var _ = changes.tryAcquire(FAILURE_DELAY.toNanos(), TimeUnit.NANOSECONDS);
         }
       } catch (InterruptedException interrupt) {
         Thread.currentThread().interrupt();

@@ -135,7 +135,7 @@ final class SqliteLogWriter implements LogWriter {
       writeAfter(Duration.ZERO);
     }
     try {
-      var unused = last.decided.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = last.decided.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

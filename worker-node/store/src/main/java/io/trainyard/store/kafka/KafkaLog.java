@@ -90,14 +90,13 @@ public final class KafkaLog implements RecordLog, AutoCloseable {
   @Override
   public CompletableFuture<Map<Partition, Long>> bookmarks(String group) {
     return plain(offsets.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
-        .thenApply(
-            saved ->
-                saved.entrySet().stream()
-                    .filter(entry -> entry.getValue() != null)
-                    .collect(
-                        Collectors.toMap(
-                            entry -> KafkaRecords.partition(entry.getKey()),
-                            entry -> entry.getValue().offset())));
+        .thenApply(saved ->
+            saved.entrySet().stream()
+                .filter(entry -> entry.getValue() != null)
+                .collect(
+                    Collectors.toMap(
+                        entry -> KafkaRecords.partition(entry.getKey()),
+                        entry -> entry.getValue().offset())));
   }
 
   @Override

@@ -17,7 +17,7 @@ record KafkaLogWriter(KafkaProducer<String, byte[]> producer) implements LogWrit
   CompletableFuture<Long> send(ProducerRecord<String, byte[]> record) {
     CompletableFuture<Long> sent = new CompletableFuture<>();
     try {
-      var unused =
+      var _ =
           producer.send(
               record,
               (metadata, failure) -> {

@@ -38,14 +38,13 @@ record HistoryPiece(String runId) implements Piece {
   private static <T> void inBatches(
       Consumer<Consumer<T>> source, Function<List<T>, CompletableFuture<Void>> target) {
     List<T> batch = new ArrayList<>();
-    source.accept(
-        value -> {
-          batch.add(value);
-          if (batch.size() == BATCH) {
-            target.apply(batch).join();
-            batch.clear();
-          }
-        });
+    source.accept(value -> {
+      batch.add(value);
+      if (batch.size() == BATCH) {
+        target.apply(batch).join();
+        batch.clear();
+      }
+    });
     target.apply(batch).join();
   }
 

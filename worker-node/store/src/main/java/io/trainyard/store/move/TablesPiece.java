@@ -31,7 +31,7 @@ final class TablesPiece implements Piece {
   public void copy(Stores from, Stores to) {
     for (DatasetRow row : from.datasets().allWithQuorum()) {
       DatasetView view = row.view().withCopies(to.blobs().replicas());
-      var unused = to.datasets().put(new DatasetRow(view, row.sources()));
+      var _ = to.datasets().put(new DatasetRow(view, row.sources()));
     }
     TokenStore.Content tokens = from.tokens().read();
     tokens.valid().forEach(to.tokens()::add);
@@ -39,7 +39,7 @@ final class TablesPiece implements Piece {
     for (String group : GROUPS) {
       Map<Partition, Long> bookmarks = LogRetry.await(() -> from.log().bookmarks(group));
       if (!bookmarks.isEmpty()) {
-        var unused = LogRetry.await(() -> to.log().saveBookmarks(group, bookmarks));
+        var _ = LogRetry.await(() -> to.log().saveBookmarks(group, bookmarks));
       }
     }
   }

@@ -107,11 +107,10 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
       return CompletableFuture.completedFuture(false);
     }
     return send(commands -> commands.set(key(blobId), bytes))
-        .handle(
-            (done, failure) -> {
-              writePermits.release();
-              return failure == null;
-            });
+        .handle((done, failure) -> {
+          writePermits.release();
+          return failure == null;
+        });
   }
 
   @Override
@@ -127,12 +126,11 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
     }
     return await(
         CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
-            .thenApply(
-                all ->
-                    answers.entrySet().stream()
-                        .filter(answer -> answer.getValue().join())
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet())));
+            .thenApply(all ->
+                answers.entrySet().stream()
+                    .filter(answer -> answer.getValue().join())
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet())));
   }
 
   @Override
@@ -167,16 +165,15 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
       return CompletableFuture.failedFuture(new RedisException("the circuit breaker is open"));
     }
     return sendUnguarded(command)
-        .whenComplete(
-            (value, failure) -> {
-              commandPermits.release();
-              if (failure == null) {
-                breaker.recordSuccess();
-              } else {
-                failures.increment();
-                breaker.recordFailure();
-              }
-            })
+        .whenComplete((value, failure) -> {
+          commandPermits.release();
+          if (failure == null) {
+            breaker.recordSuccess();
+          } else {
+            failures.increment();
+            breaker.recordFailure();
+          }
+        })
         .toCompletableFuture();
   }
 

@@ -81,14 +81,13 @@ final class RedisConnector implements AutoCloseable {
       return Optional.of(current.async());
     }
     if (connecting.compareAndSet(false, true)) {
-      var unused =
+      var _ =
           client
               .connectAsync(ByteArrayCodec.INSTANCE, uri)
-              .whenComplete(
-                  (made, failure) -> {
-                    connection = made;
-                    connecting.set(false);
-                  });
+              .whenComplete((made, failure) -> {
+                connection = made;
+                connecting.set(false);
+              });
     }
     return Optional.empty();
   }

@@ -145,11 +145,10 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
     link.began();
     try {
       RedisFuture<?> sent = command.apply(used.async());
-      sent.whenComplete(
-          (answer, failure) -> {
-            link.ended(failure == null ? bytes : 0);
-            dropIfTimedOut(used, failure);
-          });
+      sent.whenComplete((answer, failure) -> {
+        link.ended(failure == null ? bytes : 0);
+        dropIfTimedOut(used, failure);
+      });
     } catch (RedisException e) {
       link.ended(0);
       throw new ExchangeException(e.getMessage(), e);
@@ -160,7 +159,7 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   private void dropIfTimedOut(
       StatefulRedisConnection<String, byte[]> used, @Nullable Throwable failure) {
     if (failure instanceof RedisCommandTimeoutException && connection.compareAndSet(used, null)) {
-      var unused = used.closeAsync();
+      var _ = used.closeAsync();
     }
   }
 

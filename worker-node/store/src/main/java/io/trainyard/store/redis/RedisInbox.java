@@ -56,26 +56,24 @@ final class RedisInbox implements Inbox {
 
   /** It goes on by itself on Lettuce's thread, until the connection fails or is closed. */
   private void awaitNext(StatefulRedisConnection<String, byte[]> used) {
-    var unused =
+    var _ =
         used.async()
             .blpop(WAIT_SECONDS, list)
-            .thenAccept(
-                taken -> {
-                  if (taken != null && taken.hasValue()) {
-                    link.arrived(taken.getValue().length);
-                    arrived.add(taken.getValue());
-                  }
-                  if (used.equals(connection)) {
-                    awaitNext(used);
-                  }
-                })
-            .exceptionally(
-                cause -> {
-                  if (used.equals(connection)) {
-                    failure = cause;
-                  }
-                  return null;
-                });
+            .thenAccept(taken -> {
+              if (taken != null && taken.hasValue()) {
+                link.arrived(taken.getValue().length);
+                arrived.add(taken.getValue());
+              }
+              if (used.equals(connection)) {
+                awaitNext(used);
+              }
+            })
+            .exceptionally(cause -> {
+              if (used.equals(connection)) {
+                failure = cause;
+              }
+              return null;
+            });
   }
 
   @Override
@@ -84,7 +82,7 @@ final class RedisInbox implements Inbox {
     connection = null;
     failure = null;
     if (used != null) {
-      var unused = used.closeAsync();
+      var _ = used.closeAsync();
     }
   }
 }

@@ -49,8 +49,7 @@ public record RunHistory(HistoryTable table) implements MetricStore {
     int wanted = FIRST_PAGE;
     List<String> page = table.metrics(runId, after, wanted).get();
     while (!page.isEmpty()) {
-      MetricPosition end =
-          nextPosition(StoredJson.read(page.get(page.size() - 1), Metric.class), counting);
+      MetricPosition end = nextPosition(StoredJson.read(page.getLast(), Metric.class), counting);
       boolean last = page.size() < wanted;
       wanted = nextPageSize(page);
       Supplier<List<String>> next = last ? List::of : table.metrics(runId, end, wanted);

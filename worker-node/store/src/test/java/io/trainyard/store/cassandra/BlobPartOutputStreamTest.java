@@ -19,11 +19,10 @@ class BlobPartOutputStreamTest {
     List<Integer> sizes = new ArrayList<>();
 
     try (BlobPartOutputStream out =
-        new BlobPartOutputStream(
-            part -> {
-              sizes.add(part.remaining());
-              joined.writeBytes(Checksums.toArray(part));
-            })) {
+        new BlobPartOutputStream(part -> {
+          sizes.add(part.remaining());
+          joined.writeBytes(Checksums.toArray(part));
+        })) {
       out.write(bytes[0]);
       for (int done = 1, next; done < bytes.length; done += next) {
         next = Math.min(bytes.length - done, random.nextInt(1_500_000));

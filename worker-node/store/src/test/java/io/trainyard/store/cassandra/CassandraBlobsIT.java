@@ -61,11 +61,10 @@ class CassandraBlobsIT {
     long at = TimestampedBlobRecord.toMicros(Instant.now());
     for (int i = 0; i < 60; i++) {
       int number = i;
-      SlowStoreRetry.REAL_TIME.call(
-          () -> {
-            parts.writeWithQuorum("large", number, part, at);
-            return true;
-          });
+      SlowStoreRetry.REAL_TIME.call(() -> {
+        parts.writeWithQuorum("large", number, part, at);
+        return true;
+      });
     }
     Duration day = Duration.ofHours(25);
     BlobRetention retention = new BlobRetention(new DroppedCheckpoints(), new NamedRuns(), day);
@@ -130,10 +129,9 @@ class CassandraBlobsIT {
             new CassandraLogin("trainyard", "wrong"),
             false);
 
-    assertThatThrownBy(
-            () ->
-                CassandraSession.open(
-                    wrong, java.time.Duration.ofSeconds(3), new SimpleMeterRegistry()))
+    assertThatThrownBy(() ->
+            CassandraSession.open(
+                wrong, java.time.Duration.ofSeconds(3), new SimpleMeterRegistry()))
         .isInstanceOf(TrainyardException.class);
   }
 

@@ -18,9 +18,8 @@ class CassandraSchemaTest {
             "run_metric_samples",
             "run_logs",
             "predict_tokens")
-        .allSatisfy(
-            (name, columns) ->
-                assertThat(columns).startsWith("(").contains("PRIMARY KEY").endsWith(")"));
+        .allSatisfy((name, columns) ->
+            assertThat(columns).startsWith("(").contains("PRIMARY KEY").endsWith(")"));
   }
 
   /** A real table would hide a missing option, because the next master upgrades it. */

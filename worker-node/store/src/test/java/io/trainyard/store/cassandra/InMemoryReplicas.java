@@ -139,9 +139,8 @@ final class InMemoryReplicas implements PartReplicas {
     Map<Integer, StoredPart> newest = new HashMap<>();
     for (Node node : nodes) {
       read(node, from)
-          .forEach(
-              (part, stored) ->
-                  newest.merge(part, stored, (a, b) -> a.writtenAt() >= b.writtenAt() ? a : b));
+          .forEach((part, stored) ->
+              newest.merge(part, stored, (a, b) -> a.writtenAt() >= b.writtenAt() ? a : b));
     }
     return newest;
   }

@@ -65,10 +65,8 @@ class DatabaseRecoveryTest {
 
   private static List<String> events(Path file) throws Exception {
     return new DatabaseFile(file)
-        .read(
-            sql ->
-                sql.query(
-                    "SELECT key FROM records ORDER BY record_offset", row -> row.getString(1)));
+        .read(sql ->
+            sql.query("SELECT key FROM records ORDER BY record_offset", row -> row.getString(1)));
   }
 
   private void overwritePage(long page) throws IOException {

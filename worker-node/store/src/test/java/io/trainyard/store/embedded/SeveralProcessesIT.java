@@ -101,11 +101,10 @@ class SeveralProcessesIT {
     int before = lines(process, "stored ").size();
     await()
         .atMost(Samples.SOON)
-        .untilAsserted(
-            () ->
-                assertThat(lines(process, "stored "))
-                    .as(() -> String.join("\n", lines(process, "")))
-                    .hasSizeGreaterThan(before + 30));
+        .untilAsserted(() ->
+            assertThat(lines(process, "stored "))
+                .as(() -> String.join("\n", lines(process, "")))
+                .hasSizeGreaterThan(before + 30));
   }
 
   /** Without a last line that is not whole. */

@@ -23,11 +23,10 @@ class SqliteLogWriterTest {
     CompletableFuture<Long> handled =
         writer
             .send(RECORD)
-            .thenApply(
-                offset -> {
-                  LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-                  return offset;
-                });
+            .thenApply(offset -> {
+              LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+              return offset;
+            });
 
     writer.flush();
 

@@ -137,9 +137,8 @@ class TopicSettingsIT {
       Admin admin, Topics topic, long retention, long segment) {
     await()
         .atMost(SOON)
-        .untilAsserted(
-            () ->
-                assertThat(retentionAndSegment(admin, topic)).containsExactly(retention, segment));
+        .untilAsserted(() ->
+            assertThat(retentionAndSegment(admin, topic)).containsExactly(retention, segment));
   }
 
   /** In minutes. */

@@ -134,7 +134,7 @@ class RecordLogIT {
       reader.wakeup();
       assertThatThrownBy(() -> reader.poll(SOON)).isInstanceOf(LogException.Interrupted.class);
 
-      var unused = soon(reader::wakeup);
+      var _ = soon(reader::wakeup);
       assertThatThrownBy(() -> reader.poll(SOON)).isInstanceOf(LogException.Interrupted.class);
 
       assertThat(reader.poll(BRIEFLY)).isEmpty();
@@ -201,10 +201,9 @@ class RecordLogIT {
       append(log, List.of(heartbeat("worker-1"), heartbeat("worker-2"), heartbeat("master")));
       await()
           .atMost(SOON)
-          .untilAsserted(
-              () ->
-                  assertThat(log.status().lag())
-                      .isEqualTo(new KafkaStatus.GroupLag(Topics.WORKER_GROUP, 2, 1)));
+          .untilAsserted(() ->
+              assertThat(log.status().lag())
+                  .isEqualTo(new KafkaStatus.GroupLag(Topics.WORKER_GROUP, 2, 1)));
 
       one.resume(own);
       assertThat(texts(one, 1)).containsExactly("b");

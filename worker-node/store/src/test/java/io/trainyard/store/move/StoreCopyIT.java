@@ -130,15 +130,14 @@ class StoreCopyIT {
 
   private static List<String> describe(List<LogRecord> records) {
     return records.stream()
-        .map(
-            r ->
-                "%d at %d: %s %s %d"
-                    .formatted(
-                        r.offset(),
-                        r.timestamp(),
-                        r.content().key(),
-                        Arrays.toString(r.content().header()),
-                        Arrays.hashCode(r.content().value())))
+        .map(r ->
+            "%d at %d: %s %s %d"
+                .formatted(
+                    r.offset(),
+                    r.timestamp(),
+                    r.content().key(),
+                    Arrays.toString(r.content().header()),
+                    Arrays.hashCode(r.content().value())))
         .toList();
   }
 
@@ -256,10 +255,8 @@ class StoreCopyIT {
     assertThatThrownBy(
             () -> move(source.stores(), target.empty(), () -> target.damage(KEY.chunkId())))
         .isInstanceOf(CorruptBlobException.class);
-    assertThatThrownBy(
-            () ->
-                move(
-                    source.stores(), target.empty(), () -> target.deleteBefore(METRICS, FIRST + 1)))
+    assertThatThrownBy(() ->
+            move(source.stores(), target.empty(), () -> target.deleteBefore(METRICS, FIRST + 1)))
         .isInstanceOf(LogException.OffsetGone.class);
   }
 }

@@ -44,7 +44,7 @@ class PeerCheckTest {
     try (ServerSocket redis = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       RedisURI uri = RedisURI.create("redis://user:hush@127.0.0.1:" + redis.getLocalPort());
       RedisClient client = RedisClient.create(resources, uri);
-      var unused = client.connectAsync(ByteArrayCodec.INSTANCE, uri);
+      var _ = client.connectAsync(ByteArrayCodec.INSTANCE, uri);
       try (Socket connection = redis.accept()) {
         return connection.getInputStream().read();
       } finally {

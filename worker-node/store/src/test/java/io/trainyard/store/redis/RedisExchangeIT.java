@@ -42,9 +42,8 @@ class RedisExchangeIT {
       // Redis still waits when the client gives up.
       CompletableFuture<?> hanging =
           CompletableFuture.runAsync(() -> exchange.pop("silent", Duration.ofHours(1)));
-      services.inRedis(
-          redis ->
-              await().until(() -> !redis.sync().info("clients").contains("blocked_clients:0")));
+      services.inRedis(redis ->
+          await().until(() -> !redis.sync().info("clients").contains("blocked_clients:0")));
       assertThatThrownBy(() -> exchange.get("behind")).isInstanceOf(ExchangeException.class);
       assertThatThrownBy(hanging::join).hasCauseInstanceOf(ExchangeException.class);
 

@@ -61,10 +61,9 @@ class RedisInboxIT {
       services.killRedis();
       try {
         await()
-            .untilAsserted(
-                () ->
-                    assertThatThrownBy(() -> inbox.poll(Duration.ZERO))
-                        .isInstanceOf(ExchangeException.class));
+            .untilAsserted(() ->
+                assertThatThrownBy(() -> inbox.poll(Duration.ZERO))
+                    .isInstanceOf(ExchangeException.class));
         assertThatThrownBy(() -> inbox.poll(Duration.ZERO)).isInstanceOf(ExchangeException.class);
       } finally {
         services.startRedis();
@@ -76,9 +75,8 @@ class RedisInboxIT {
   }
 
   private static void awaitBlockedClients(RealServices services, boolean any) {
-    services.inRedis(
-        redis ->
-            await().until(() -> redis.sync().info("clients").contains("blocked_clients:0") != any));
+    services.inRedis(redis ->
+        await().until(() -> redis.sync().info("clients").contains("blocked_clients:0") != any));
   }
 
   private static RedisExchange exchange(RealServices services) {

@@ -59,7 +59,7 @@ public final class ClusterTestStores implements TestStores {
 
   @Override
   public Stores empty() {
-    var unused = emptyLog();
+    var _ = emptyLog();
     emptyBlobs();
     CassandraTables.truncate(
         session(), "datasets", "run_metrics", "run_metric_samples", "run_logs", "predict_tokens");

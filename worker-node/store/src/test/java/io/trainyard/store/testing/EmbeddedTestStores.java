@@ -29,9 +29,9 @@ public final class EmbeddedTestStores implements TestStores {
 
   /** The same folder, as another node has it. */
   public Stores open(Clock clock, MeterRegistry meters) {
-    var unused = stores();
+    var _ = stores();
     opened.add(EmbeddedStores.open(folder(), clock, meters));
-    return opened.get(opened.size() - 1);
+    return opened.getLast();
   }
 
   @Override

@@ -170,12 +170,11 @@ public final class RealServices implements AutoCloseable {
     Awaitility.await()
         .atMost(Duration.ofSeconds(60))
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              // The supervisor ignores a release before it has noticed the end of the process.
-              services.startService(REDIS);
-              inRedis(connection -> connection.sync().ping());
-            });
+        .untilAsserted(() -> {
+          // The supervisor ignores a release before it has noticed the end of the process.
+          services.startService(REDIS);
+          inRedis(connection -> connection.sync().ping());
+        });
   }
 
   @Override

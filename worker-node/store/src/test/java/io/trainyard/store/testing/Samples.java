@@ -104,9 +104,8 @@ public final class Samples {
   /** More lines than a page, of which three at a time have the same attempt and sequence. */
   public static List<LogLine> longLog(String run) {
     return IntStream.range(0, 2_600)
-        .mapToObj(
-            i ->
-                new LogLine("node-" + i % 3, run, 1 + i / 1_500, i / 3, "INFO", "a", "ü" + i, NOON))
+        .mapToObj(i ->
+            new LogLine("node-" + i % 3, run, 1 + i / 1_500, i / 3, "INFO", "a", "ü" + i, NOON))
         .toList();
   }
 

@@ -40,18 +40,17 @@ public final class PatientFiles {
 
   /** Returns whether it existed. */
   public static boolean delete(Path path) throws IOException {
-    return make(
-        () -> {
-          try {
-            return Files.deleteIfExists(path);
-          } catch (AccessDeniedException e) {
-            if (WINDOWS && Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-              // Java's class archives and the folders of OneDrive are read-only.
-              Files.setAttribute(path, "dos:readonly", false, LinkOption.NOFOLLOW_LINKS);
-            }
-            throw e;
-          }
-        });
+    return make(() -> {
+      try {
+        return Files.deleteIfExists(path);
+      } catch (AccessDeniedException e) {
+        if (WINDOWS && Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+          // Java's class archives and the folders of OneDrive are read-only.
+          Files.setAttribute(path, "dos:readonly", false, LinkOption.NOFOLLOW_LINKS);
+        }
+        throw e;
+      }
+    });
   }
 
   /** Deletes a folder with all its content, if it exists. Never follows links. */

@@ -100,14 +100,13 @@ public final class HttpAttempt extends EventListener {
 
   private CompletableFuture<Void> cancelUnlessDone(Call call, long millis) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    var unused =
+    var _ =
         done.orTimeout(millis, TimeUnit.MILLISECONDS)
-            .exceptionally(
-                late -> {
-                  timedOut = true;
-                  call.cancel();
-                  return null;
-                });
+            .exceptionally(late -> {
+              timedOut = true;
+              call.cancel();
+              return null;
+            });
     return done;
   }
 }

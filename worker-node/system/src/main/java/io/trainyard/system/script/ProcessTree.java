@@ -61,7 +61,7 @@ final class ProcessTree {
         alive.forEach(ProcessHandle::destroyForcibly);
       }
       ProcessHandle first = alive.get(0);
-      var unused = first.onExit().completeOnTimeout(first, 50, TimeUnit.MILLISECONDS).join();
+      var _ = first.onExit().completeOnTimeout(first, 50, TimeUnit.MILLISECONDS).join();
       alive = withOrphans();
     }
     alive.forEach(ProcessHandle::destroyForcibly);
@@ -73,10 +73,9 @@ final class ProcessTree {
     return process
         .parent()
         .filter(known::contains)
-        .filter(
-            parent ->
-                line.orElse("").contains("from multiprocessing.")
-                    || (line.isPresent() && line.equals(parent.info().commandLine())))
+        .filter(parent ->
+            line.orElse("").contains("from multiprocessing.")
+                || (line.isPresent() && line.equals(parent.info().commandLine())))
         .isPresent();
   }
 

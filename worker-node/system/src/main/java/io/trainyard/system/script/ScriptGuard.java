@@ -96,7 +96,7 @@ final class ScriptGuard implements AutoCloseable {
 
   void watch(ProcessHandle script) {
     tree.add(script);
-    var unused = refresh();
+    var _ = refresh();
   }
 
   /** Returns the processes of the script that are alive. */
@@ -105,11 +105,10 @@ final class ScriptGuard implements AutoCloseable {
     told.retainAll(alive);
     alive.stream()
         .filter(told::add)
-        .forEach(
-            process -> {
-              toGuard.println(process.pid());
-              toList.println(identity(process));
-            });
+        .forEach(process -> {
+          toGuard.println(process.pid());
+          toList.println(identity(process));
+        });
     if (!guard.isAlive()) {
       notices.accept("The script's guard has ended, so it would go on if Trainyard were killed.");
     }

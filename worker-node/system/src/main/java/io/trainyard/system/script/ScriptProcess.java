@@ -61,7 +61,7 @@ record ScriptProcess(
 
   private void watch(ScriptGuard guard, CompletableFuture<?> over) throws InterruptedException {
     CountDownLatch ended = new CountDownLatch(1);
-    var unused = over.thenRun(ended::countDown);
+    var _ = over.thenRun(ended::countDown);
     TreeLoad load = new TreeLoad();
     for (int second = 0; !ended.await(1, TimeUnit.SECONDS); second++) {
       List<ProcessHandle> processes = guard.refresh();

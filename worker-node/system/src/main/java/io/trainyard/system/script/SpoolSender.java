@@ -124,7 +124,7 @@ final class SpoolSender implements AutoCloseable {
    * The batches of a refused report are sent again one by one, so that only the faulty are lost.
    */
   private boolean send(List<ScriptBatch> batches, Runnable cancelled) throws IOException {
-    long sent = batches.isEmpty() ? 0 : batches.get(batches.size() - 1).sequence();
+    long sent = batches.isEmpty() ? 0 : batches.getLast().sequence();
     AtomicLong stored = new AtomicLong(-1);
     refusable(
         "a report",

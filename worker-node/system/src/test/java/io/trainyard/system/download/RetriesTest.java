@@ -46,10 +46,8 @@ class RetriesTest {
 
   @Test
   void waitsAsLongAsTheServerAsksUnlessThatIsBeyondThePatience() {
-    assertThatThrownBy(
-            () ->
-                failAgainAndAgain(
-                    DownloadException.busy("it answered 429", Duration.ofMinutes(5)), 0))
+    assertThatThrownBy(() ->
+            failAgainAndAgain(DownloadException.busy("it answered 429", Duration.ofMinutes(5)), 0))
         .hasMessage("5 tries have failed (it answered 429)");
     assertThat(pauses).containsOnly(300L);
 

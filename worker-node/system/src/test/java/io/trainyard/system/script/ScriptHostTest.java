@@ -137,7 +137,7 @@ class ScriptHostTest {
             }
           };
       host.setGrace(PATIENCE);
-      var unused =
+      var _ =
           host.run(
               new ScriptLaunch(
                   List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(out, out)));
@@ -186,7 +186,7 @@ class ScriptHostTest {
     assertThat(lines.size()).isLessThan(1_000);
     assertThat(lines.get(0)).startsWith("0ä").hasSize(ScriptLimits.MAX_LINE_LENGTH);
     assertThat(lines.get(lines.size() - 101)).endsWith(" lines are left out here.");
-    assertThat(lines.get(lines.size() - 1)).startsWith("4999ä");
+    assertThat(lines.getLast()).startsWith("4999ä");
     assertThat(master.batches)
         .allMatch(it -> Json.bytes(it).length <= ScriptLimits.MAX_BATCH_BYTES);
   }

@@ -167,16 +167,16 @@ class ScriptRelayTest {
       quoteCharacter = '`',
       textBlock =
           """
-      POST | /secreT/api/2.0/mlflow/runs/create | {} | 403 | PERMISSION_DENIED
-      POST | /secret/api/2.0/mlflow/logged-models | {} | 404 | does not support POST logged-models
-      POST | /secret/api/v1/runs/other/cancel | {} | 404 | ENDPOINT_NOT_FOUND
-      POST | /secret/api/2.0/mlflow/runs/log-metric | {'key':'a','value':'x'} | 400 | INVALID_PARAMETER_VALUE
-      POST | /secret/api/2.0/mlflow/runs/log-batch | {'metrics':[7]} | 400 | A key must have
-      POST | /secret/api/2.0/mlflow/runs/log-batch | { | 400 | Invalid body
-      POST | /secret/api/v1/runs/a/batches | null | 400 | INVALID_REQUEST
-      POST | /secret/api/v1/runs/a/batches | {'batches':[{'sequence':0}]} | 400 | numbered from 1
-      PUT | /secret/api/v1/runs/a/file?name=..%2Fx | text | 400 | relative path
-      """)
+          POST | /secreT/api/2.0/mlflow/runs/create | {} | 403 | PERMISSION_DENIED
+          POST | /secret/api/2.0/mlflow/logged-models | {} | 404 | does not support POST logged-models
+          POST | /secret/api/v1/runs/other/cancel | {} | 404 | ENDPOINT_NOT_FOUND
+          POST | /secret/api/2.0/mlflow/runs/log-metric | {'key':'a','value':'x'} | 400 | INVALID_PARAMETER_VALUE
+          POST | /secret/api/2.0/mlflow/runs/log-batch | {'metrics':[7]} | 400 | A key must have
+          POST | /secret/api/2.0/mlflow/runs/log-batch | { | 400 | Invalid body
+          POST | /secret/api/v1/runs/a/batches | null | 400 | INVALID_REQUEST
+          POST | /secret/api/v1/runs/a/batches | {'batches':[{'sequence':0}]} | 400 | numbered from 1
+          PUT | /secret/api/v1/runs/a/file?name=..%2Fx | text | 400 | relative path
+          """)
   void refusalsHaveAStatusThatNoClientRepeats(
       String method, String path, String body, int status, String text) throws Exception {
     HttpResponse<String> answer = send(method, relay.url().replace("/secret", path), body);

@@ -64,7 +64,7 @@ public record ExchangeArray(String prefix, int length) {
       if ((piece + 1) % (MAX_FLOATS_IN_FLIGHT / pieceLength()) == 0) {
         // This read returns only after the queued pieces are stored, so they cannot pile up in
         // memory.
-        var unused = exchange.get(prefix);
+        var _ = exchange.get(prefix);
       }
     }
   }

@@ -50,12 +50,11 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   /** Returns empty if the job has expired, or Redis has evicted a part of it. */
   Optional<FoldJob> job(String name) {
     return header(name + START, JobHeader.class)
-        .flatMap(
-            header ->
-                header.start() == null
-                    ? Optional.of(new FoldJob(header.fold(), header.segment(), null))
-                    : readState(name + START, header.start())
-                        .map(start -> new FoldJob(header.fold(), header.segment(), start)));
+        .flatMap(header ->
+            header.start() == null
+                ? Optional.of(new FoldJob(header.fold(), header.segment(), null))
+                : readState(name + START, header.start())
+                    .map(start -> new FoldJob(header.fold(), header.segment(), start)));
   }
 
   void putResult(String name, FoldResult result) {
@@ -65,12 +64,11 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
 
   Optional<FoldResult> result(String name) {
     return header(name + END, ResultHeader.class)
-        .flatMap(
-            header ->
-                header.end() == null
-                    ? Optional.of(new FoldResult(header.report(), null))
-                    : readState(name + END, header.end())
-                        .map(end -> new FoldResult(header.report(), end)));
+        .flatMap(header ->
+            header.end() == null
+                ? Optional.of(new FoldResult(header.report(), null))
+                : readState(name + END, header.end())
+                    .map(end -> new FoldResult(header.report(), end)));
   }
 
   Optional<String> workerOf(String name) {

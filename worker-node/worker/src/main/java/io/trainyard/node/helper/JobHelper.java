@@ -173,13 +173,12 @@ public final class JobHelper implements PostedJobRunner {
       }
       if (renewal.isDone() && nanoTime.getAsLong() - renewedAt >= board.renewalNanos()) {
         renewedAt = nanoTime.getAsLong();
-        var unused = await(renewal);
+        var _ = await(renewal);
         renewal =
-            fetcher.submit(
-                () -> {
-                  claimed.forEach(board::claim);
-                  return hasHelperSlot();
-                });
+            fetcher.submit(() -> {
+              claimed.forEach(board::claim);
+              return hasHelperSlot();
+            });
       }
     }
 

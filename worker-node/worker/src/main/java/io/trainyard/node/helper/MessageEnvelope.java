@@ -26,7 +26,7 @@ public record MessageEnvelope(HelperMessage message, byte[] payload) {
           key(list, id, from),
           Arrays.copyOfRange(payload, from, Math.min(payload.length, from + PIECE_BYTES)));
       // This read returns only after the piece is stored. Pieces that queued up would time out.
-      var unused = exchange.get(key(list, id, 0));
+      var _ = exchange.get(key(list, id, 0));
     }
     byte[] json = message.encode();
     int firstPieceBytes = Math.min(PIECE_BYTES, payload.length);

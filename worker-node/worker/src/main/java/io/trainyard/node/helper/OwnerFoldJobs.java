@@ -77,12 +77,11 @@ public final class OwnerFoldJobs implements FoldWorkers {
     List<String> obsolete = stored.stream().filter(name -> !open.containsKey(name)).toList();
     obsolete.forEach(name -> owner.backoff().run(() -> store.delete(name)));
     obsolete.forEach(stored::remove);
-    open.forEach(
-        (name, job) -> {
-          if (!owner.backoff().isPaused() && stored.add(name)) {
-            owner.backoff().run(() -> store.putJob(job));
-          }
-        });
+    open.forEach((name, job) -> {
+      if (!owner.backoff().isPaused() && stored.add(name)) {
+        owner.backoff().run(() -> store.putJob(job));
+      }
+    });
   }
 
   @Override

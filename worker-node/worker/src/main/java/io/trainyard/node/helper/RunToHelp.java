@@ -29,10 +29,9 @@ public record RunToHelp(String runId, int attempt, TrainingSpec spec, String dat
     boolean coresTaken =
         registry
             .dispatchedRuns()
-            .anyMatch(
-                run ->
-                    run.phase() instanceof RunPhase.Owned owned
-                        && neighbourWorksFor.test(owned.owner().workerId()));
+            .anyMatch(run ->
+                run.phase() instanceof RunPhase.Owned owned
+                    && neighbourWorksFor.test(owned.owner().workerId()));
     List<RunToHelp> candidates =
         registry
             .dispatchedRuns()

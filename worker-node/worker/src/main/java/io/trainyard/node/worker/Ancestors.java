@@ -39,9 +39,8 @@ record Ancestors(RunRegistry registry) {
   private static Optional<String> optimizerOf(Run run) {
     return run.spec()
         .asTraining()
-        .map(
-            training ->
-                training.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, training.model()));
+        .map(training ->
+            training.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, training.model()));
   }
 
   /** A run that was only too short has not failed. */

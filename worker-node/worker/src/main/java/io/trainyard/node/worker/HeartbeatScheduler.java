@@ -35,11 +35,10 @@ final class HeartbeatScheduler {
 
   /** Sends a heartbeat at once because something has changed. Any thread may call. */
   void sendNow() {
-    executor.execute(
-        () -> {
-          sendAgain = sending;
-          send();
-        });
+    executor.execute(() -> {
+      sendAgain = sending;
+      send();
+    });
   }
 
   /**

@@ -93,16 +93,15 @@ final class TaskConsumer implements AutoCloseable {
     var decoded = record.decode(Task.class);
     if (decoded instanceof RecordCodec.Decoded.Ours<Task> ours) {
       reader.pause(record.partition());
-      var unused =
+      var _ =
           claimer
               .apply(ours.value())
-              .whenComplete(
-                  (nothing, failure) -> {
-                    if (failure != null) {
-                      LOG.error("could not decide about a task", failure);
-                    }
-                    decided.add(record);
-                  });
+              .whenComplete((nothing, failure) -> {
+                if (failure != null) {
+                  LOG.error("could not decide about a task", failure);
+                }
+                decided.add(record);
+              });
     } else {
       LOG.atWarn()
           .addKeyValue("partition", record.partition().number())

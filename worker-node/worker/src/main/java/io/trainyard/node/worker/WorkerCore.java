@@ -52,11 +52,10 @@ public final class WorkerCore {
     WorkerStarted started = new WorkerStarted(workerId, address, pid);
     CompletableFuture<RunRegistry> applied = new CompletableFuture<>();
     context.executor().execute(() -> appender.append(started, registry -> true, applied::complete));
-    return applied.thenApply(
-        registry -> {
-          Owner owner = new Owner(workerId, registry.incarnation(workerId).orElseThrow());
-          return new WorkerCore(context, owner, address);
-        });
+    return applied.thenApply(registry -> {
+      Owner owner = new Owner(workerId, registry.incarnation(workerId).orElseThrow());
+      return new WorkerCore(context, owner, address);
+    });
   }
 
   private WorkerCore(WorkerContext context, Owner owner, String address) {
@@ -110,11 +109,10 @@ public final class WorkerCore {
   public CompletableFuture<Void> shutDown() {
     shuttingDown = true;
     slot.close();
-    executor.execute(
-        () -> {
-          slot.attempt().ifPresent(attempt -> attempt.stop(StopReason.SHUTDOWN));
-          completeShutdown();
-        });
+    executor.execute(() -> {
+      slot.attempt().ifPresent(attempt -> attempt.stop(StopReason.SHUTDOWN));
+      completeShutdown();
+    });
     return shutdownDone;
   }
 
@@ -173,11 +171,10 @@ public final class WorkerCore {
   private void helpIfFree(RunRegistry registry) {
     boolean free = slot.freeSlots() > 0 && hasJournal();
     TrainingBackend backend = dependencies.backend();
-    backend.help(
-        current ->
-            free
-                ? RunToHelp.choose(registry, owner.workerId(), backend::neighbourWorksFor, current)
-                : Optional.empty());
+    backend.help(current ->
+        free
+            ? RunToHelp.choose(registry, owner.workerId(), backend::neighbourWorksFor, current)
+            : Optional.empty());
   }
 
   private void tick() {

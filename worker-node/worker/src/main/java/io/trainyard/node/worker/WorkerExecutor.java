@@ -32,17 +32,15 @@ record WorkerExecutor(MonotonicTimer timer) {
   }
 
   <T> void whenDone(CompletableFuture<T> future, Consumer<T> done, Consumer<Throwable> failed) {
-    var unused =
-        future.whenComplete(
-            (value, failure) ->
-                execute(
-                    () -> {
-                      if (failure == null) {
-                        done.accept(value);
-                      } else {
-                        failed.accept(cause(failure));
-                      }
-                    }));
+    var _ =
+        future.whenComplete((value, failure) ->
+            execute(() -> {
+              if (failure == null) {
+                done.accept(value);
+              } else {
+                failed.accept(cause(failure));
+              }
+            }));
   }
 
   private static Throwable cause(Throwable failure) {

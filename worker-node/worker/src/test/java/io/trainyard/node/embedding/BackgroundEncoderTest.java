@@ -21,12 +21,10 @@ class BackgroundEncoderTest {
     CompletableFuture<Embedder> slow = new CompletableFuture<>();
     AtomicBoolean closed = new AtomicBoolean();
     try (BackgroundEncoder<Embedder> loading = BackgroundEncoder.load(slow::get, Embedder::close)) {
-      assertThatThrownBy(
-              () ->
-                  loading.await(
-                      () -> {
-                        throw new HelpStoppedException();
-                      }))
+      assertThatThrownBy(() ->
+              loading.await(() -> {
+                throw new HelpStoppedException();
+              }))
           .isInstanceOf(HelpStoppedException.class);
     }
 

@@ -97,10 +97,9 @@ public final class VirtualNodeJournal implements Journal {
       brokerJournal.append(event);
     }
     if (outcome != JournalFaults.AppendOutcome.UNACKNOWLEDGED) {
-      process.run(
-          () -> {
-            var unused = read(offset).thenAccept(result::complete);
-          });
+      process.run(() -> {
+        var _ = read(offset).thenAccept(result::complete);
+      });
     }
   }
 

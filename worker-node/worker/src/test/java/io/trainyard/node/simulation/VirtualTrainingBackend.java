@@ -53,7 +53,7 @@ public final class VirtualTrainingBackend implements TrainingBackend {
   }
 
   public VirtualTrainingSession last() {
-    return sessions.get(sessions.size() - 1);
+    return sessions.getLast();
   }
 
   @Override

@@ -49,7 +49,7 @@ public final class VirtualWorker {
             .whenApplied(brokerJournal.end() - 1)
             .thenCompose(
                 registry -> WorkerCore.announce(dependencies, workerId, "http://" + workerId, pid));
-    var unused = announced.thenAccept(VirtualWorker::open);
+    var _ = announced.thenAccept(VirtualWorker::open);
   }
 
   private static void open(WorkerCore core) {

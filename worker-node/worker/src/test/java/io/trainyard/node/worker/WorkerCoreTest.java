@@ -65,7 +65,7 @@ class WorkerCoreTest {
     scenario.advance(Duration.ofSeconds(20));
 
     assertThat(worker.heartbeats().size() - before).isEqualTo(10);
-    Heartbeat.OfWorker last = worker.heartbeats().get(worker.heartbeats().size() - 1);
+    Heartbeat.OfWorker last = worker.heartbeats().getLast();
     assertThat(last.foldedOffset()).isGreaterThanOrEqualTo(scenario.brokerJournal.end() - 2);
     assertThat(last.runs()).extracting(run -> run.runId()).containsExactly(RUN);
     assertThat(last.withoutJournal()).isFalse();
@@ -103,7 +103,7 @@ class WorkerCoreTest {
     VirtualWorker two = scenario.worker("w2");
     scenario.submit();
     Task task = scenario.open(one);
-    var unused = two.core().offer(task);
+    var _ = two.core().offer(task);
 
     scenario.await(() -> scenario.state().isTerminal());
     scenario.advance(Duration.ofSeconds(1));

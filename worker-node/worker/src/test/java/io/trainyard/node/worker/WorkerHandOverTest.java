@@ -207,6 +207,6 @@ class WorkerHandOverTest {
   }
 
   private static Heartbeat.OfWorker lastBeat(VirtualWorker worker) {
-    return worker.heartbeats().get(worker.heartbeats().size() - 1);
+    return worker.heartbeats().getLast();
   }
 }

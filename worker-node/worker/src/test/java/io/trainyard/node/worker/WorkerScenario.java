@@ -59,7 +59,7 @@ final class WorkerScenario {
     String id = worker.process().name();
     long offset = brokerJournal.append(new AttemptOpened(RUN, attempt, id, "dataset"));
     Task task = new Task(RUN, attempt, RunScenario.spec(), "dataset", offset, null, null, null);
-    var unused = worker.core().offer(task);
+    var _ = worker.core().offer(task);
     return task;
   }
 

@@ -132,13 +132,12 @@ final class LabelChoice extends HBox {
 
   private static List<LabelKind> kinds(UploadPreview preview, boolean boxes) {
     return Stream.of(LabelKind.values())
-        .filter(
-            kind ->
-                kind.hasBoxes()
-                    ? boxes
-                    : kind == LabelPresenters.USUAL
-                        || kind == kindOf(preview)
-                        || !preview.tableColumns().isEmpty())
+        .filter(kind ->
+            kind.hasBoxes()
+                ? boxes
+                : kind == LabelPresenters.USUAL
+                    || kind == kindOf(preview)
+                    || !preview.tableColumns().isEmpty())
         .toList();
   }
 

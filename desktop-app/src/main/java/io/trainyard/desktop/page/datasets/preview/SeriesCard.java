@@ -118,19 +118,18 @@ final class SeriesCard extends VBox {
     sample.setMinWidth(USE_PREF_SIZE);
     sample
         .valueProperty()
-        .addListener(
-            (o, before, now) -> {
-              if (now != null) {
-                ForecastChart chart =
-                    new ForecastChart(
-                        now.name(),
-                        now.times(),
-                        now.values(),
-                        new ForecastChart.Part(0, List.of()),
-                        List.of());
-                plot.show(new ForecastSketch(chart, 0, now.times().size(), List.of()));
-              }
-            });
+        .addListener((o, before, now) -> {
+          if (now != null) {
+            ForecastChart chart =
+                new ForecastChart(
+                    now.name(),
+                    now.times(),
+                    now.values(),
+                    new ForecastChart.Part(0, List.of()),
+                    List.of());
+            plot.show(new ForecastSketch(chart, 0, now.times().size(), List.of()));
+          }
+        });
     return plot;
   }
 
@@ -163,19 +162,17 @@ final class SeriesCard extends VBox {
   private void addOwnDates() {
     ownDates.setPromptText(texts.get("datasets.series.ownDates.example"));
     ownDates.setPrefWidth(2 * COUNTRY_WIDTH);
-    ownDates.setOnAction(
-        event -> {
-          event.consume();
-          chooseDates();
-        });
+    ownDates.setOnAction(event -> {
+      event.consume();
+      chooseDates();
+    });
     ownDates
         .focusedProperty()
-        .addListener(
-            (o, before, now) -> {
-              if (!now) {
-                chooseDates();
-              }
-            });
+        .addListener((o, before, now) -> {
+          if (!now) {
+            chooseDates();
+          }
+        });
     addLabelled("ownDates", ownDates);
   }
 
@@ -269,11 +266,10 @@ final class SeriesCard extends VBox {
     sample.setVisible(series.samples().size() > 1);
     showHolidays(series);
     viewModel.upload().get().ifPresent(upload -> showColumns(upload.preview()));
-    boxes.forEach(
-        (box, chosen) -> {
-          box.setValue(Objects.requireNonNullElse(chosen.apply(series.chosen()), ""));
-          box.setUserData(box.getValue());
-        });
+    boxes.forEach((box, chosen) -> {
+      box.setValue(Objects.requireNonNullElse(chosen.apply(series.chosen()), ""));
+      box.setUserData(box.getValue());
+    });
     keepPartial.setVisible(series.chosen().keepPartial() != null);
     keepPartial.setSelected(Boolean.TRUE.equals(series.chosen().keepPartial()));
     showing = false;

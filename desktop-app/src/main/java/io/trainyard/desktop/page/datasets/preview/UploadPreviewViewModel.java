@@ -150,14 +150,13 @@ public final class UploadPreviewViewModel {
 
   /** Predicts the next values of the label. */
   public void forecast(int steps) {
-    whileShown(
-        now -> {
-          Horizon horizon = now.preview().horizon();
-          // Enter and leaving the field both ask for the steps.
-          if (horizon == null || horizon.steps() != steps) {
-            change(now, "", ForecastChoice.with(options, now.preview(), steps));
-          }
-        });
+    whileShown(now -> {
+      Horizon horizon = now.preview().horizon();
+      // Enter and leaving the field both ask for the steps.
+      if (horizon == null || horizon.steps() != steps) {
+        change(now, "", ForecastChoice.with(options, now.preview(), steps));
+      }
+    });
   }
 
   /** Forecasts the number of rows. */
@@ -195,29 +194,27 @@ public final class UploadPreviewViewModel {
   }
 
   public void undo() {
-    whileShown(
-        now -> {
-          if (!earlier.isEmpty()) {
-            readAgain(now, earlier.element(), "", earlier::poll);
-          }
-        });
+    whileShown(now -> {
+      if (!earlier.isEmpty()) {
+        readAgain(now, earlier.element(), "", earlier::poll);
+      }
+    });
   }
 
   /** A change starts from the options, which are those of the shown upload. */
   private void whileShown(Consumer<StagedUpload> action) {
     upload
         .get()
-        .ifPresent(
-            asked ->
-                requests.inTurn(
-                    asked,
-                    now -> {
-                      if (isShown(now)) {
-                        action.accept(now);
-                      } else {
-                        requests.giveUp(now);
-                      }
-                    }));
+        .ifPresent(asked ->
+            requests.inTurn(
+                asked,
+                now -> {
+                  if (isShown(now)) {
+                    action.accept(now);
+                  } else {
+                    requests.giveUp(now);
+                  }
+                }));
   }
 
   private void readAgain(StagedUpload now, UploadOptions next, String column, Runnable onSuccess) {
@@ -227,20 +224,18 @@ public final class UploadPreviewViewModel {
         BackgroundTask.of(
                 texts.get("datasets.readAgain", now.name()),
                 progress -> api.change(now.id(), new UploadChange(null, next.fields())))
-            .onSuccess(
-                changed -> {
-                  if (isShown(now)) {
-                    options = next;
-                    onSuccess.run();
-                    undoable.set(!earlier.isEmpty());
-                    upload.set(Optional.of(changed));
-                  }
-                  requests.changed(changed);
-                  datasets.uploadChanged(changed, next);
-                })
-            .onFailure(
-                failure ->
-                    fail(now, column.isEmpty() ? Control.SAVE : Control.COLUMN, column, failure)));
+            .onSuccess(changed -> {
+              if (isShown(now)) {
+                options = next;
+                onSuccess.run();
+                undoable.set(!earlier.isEmpty());
+                upload.set(Optional.of(changed));
+              }
+              requests.changed(changed);
+              datasets.uploadChanged(changed, next);
+            })
+            .onFailure(failure ->
+                fail(now, column.isEmpty() ? Control.SAVE : Control.COLUMN, column, failure)));
   }
 
   /** Saves the upload as a dataset with the typed name, without its faulty items. */

@@ -61,12 +61,11 @@ final class UploadRequests {
                   giveUp(upload);
                   end(() -> task.onFailure().accept(failure));
                 }));
-    running.onEnd(
-        () -> {
-          if (running.isCancelled()) {
-            end(() -> giveUp(upload));
-          }
-        });
+    running.onEnd(() -> {
+      if (running.isCancelled()) {
+        end(() -> giveUp(upload));
+      }
+    });
     return running;
   }
 

@@ -84,10 +84,8 @@ final class UploadWarnings extends VBox {
                 .toList());
     preview.warnings().stream()
         .filter(warning -> !isImportant(warning, preview))
-        .forEach(
-            warning ->
-                getChildren()
-                    .add(LabelFactory.wrapped(texts.importNotes().of(warning), "caption")));
+        .forEach(warning ->
+            getChildren().add(LabelFactory.wrapped(texts.importNotes().of(warning), "caption")));
     if (!rivals.isEmpty()) {
       getChildren().add(0, futureOrRows(preview));
     }

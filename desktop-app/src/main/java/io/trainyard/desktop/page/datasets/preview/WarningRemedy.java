@@ -41,9 +41,8 @@ public record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptio
                   : proposedBy(sentence, preview);
         };
     return Optional.ofNullable(change)
-        .map(
-            known ->
-                new WarningRemedy("datasets.remedy." + note.name(), !note.onlyInforms(), known));
+        .map(known ->
+            new WarningRemedy("datasets.remedy." + note.name(), !note.onlyInforms(), known));
   }
 
   private static @Nullable UnaryOperator<UploadOptions> proposedBy(

@@ -132,13 +132,12 @@ public final class FindingBanner extends HBox {
     Hyperlink link = new Hyperlink(text);
     link.getStyleClass().add("outward");
     link.setMinWidth(USE_PREF_SIZE);
-    link.setOnAction(
-        event -> {
-          // The link is replaced, and the focus must not move on to a button that starts a run.
-          tab.requestFocus();
-          action.run();
-          update();
-        });
+    link.setOnAction(event -> {
+      // The link is replaced, and the focus must not move on to a button that starts a run.
+      tab.requestFocus();
+      action.run();
+      update();
+    });
     return link;
   }
 }

@@ -86,13 +86,12 @@ final class LayerCell extends ListCell<LayerGroup> {
     Optional<Double> value = layer.read(now.sample(), figure::of);
     bar.setVisible(value.isPresent());
     Nodes.mark(bar, "evidence", now.isEvidence(figure));
-    value.ifPresent(
-        it ->
-            bar.show(
-                Objects.requireNonNull(now.axes().get(figure)),
-                now.usual(),
-                it,
-                figure.format(texts, it)));
+    value.ifPresent(it ->
+        bar.show(
+            Objects.requireNonNull(now.axes().get(figure)),
+            now.usual(),
+            it,
+            figure.format(texts, it)));
     return value.map(it -> figure.title(texts) + " " + figure.format(texts, it));
   }
 }

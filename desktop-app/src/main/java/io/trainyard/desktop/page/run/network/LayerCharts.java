@@ -128,9 +128,8 @@ final class LayerCharts extends GridPane implements AutoCloseable {
       List<NetworkSample> samples,
       Function<LayerStatistics, @Nullable T> figure) {
     SortedMap<Long, T> values = new TreeMap<>();
-    samples.forEach(
-        sample ->
-            layer.read(sample, figure).ifPresent(value -> values.put(sample.iteration(), value)));
+    samples.forEach(sample ->
+        layer.read(sample, figure).ifPresent(value -> values.put(sample.iteration(), value)));
     return values;
   }
 

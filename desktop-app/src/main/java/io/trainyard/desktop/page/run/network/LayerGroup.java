@@ -22,10 +22,10 @@ record LayerGroup(List<LayerView> layers) {
   static List<LayerGroup> of(List<LayerView> table) {
     List<List<LayerView>> groups = new ArrayList<>();
     for (LayerView layer : table) {
-      if (groups.isEmpty() || !follows(groups.get(groups.size() - 1).get(0), layer)) {
+      if (groups.isEmpty() || !follows(groups.getLast().get(0), layer)) {
         groups.add(new ArrayList<>());
       }
-      groups.get(groups.size() - 1).add(layer);
+      groups.getLast().add(layer);
     }
     return groups.stream().map(List::copyOf).map(LayerGroup::new).toList();
   }
@@ -50,10 +50,9 @@ record LayerGroup(List<LayerView> layers) {
   String name(List<Finding> findings) {
     return layers.stream()
         .map(LayerView::name)
-        .filter(
-            name ->
-                name.equals(first().name())
-                    || findings.stream().anyMatch(it -> it.values().contains(name)))
+        .filter(name ->
+            name.equals(first().name())
+                || findings.stream().anyMatch(it -> it.values().contains(name)))
         .collect(Collectors.joining(", "));
   }
 

@@ -79,13 +79,11 @@ final class LayerList extends VBox {
     list.setFixedCellSize(ROW_HEIGHT);
     list.setMinHeight(2 * ROW_HEIGHT);
     list.prefHeightProperty().bind(Bindings.size(list.getItems()).multiply(ROW_HEIGHT).add(4));
-    list.setCellFactory(
-        view -> {
-          LayerCell cell = new LayerCell(texts, overview, this);
-          cell.setOnMouseClicked(
-              event -> open.set(open.get() || (measured.get() && !cell.isEmpty())));
-          return cell;
-        });
+    list.setCellFactory(view -> {
+      LayerCell cell = new LayerCell(texts, overview, this);
+      cell.setOnMouseClicked(event -> open.set(open.get() || (measured.get() && !cell.isEmpty())));
+      return cell;
+    });
     list.addEventFilter(
         KeyEvent.KEY_PRESSED,
         key -> {
@@ -137,11 +135,10 @@ final class LayerList extends VBox {
     setVgrow(help, Priority.ALWAYS);
     StackPane scale = new StackPane();
     scale.setPadding(new Insets(2, 0, 0, FigureBar.NUMBER));
-    overview.addListener(
-        (o, before, now) -> {
-          Nodes.mark(title, "evidence", now.isEvidence(figure));
-          Optional.ofNullable(now.axes().get(figure)).ifPresent(axis -> showTicks(scale, axis));
-        });
+    overview.addListener((o, before, now) -> {
+      Nodes.mark(title, "evidence", now.isEvidence(figure));
+      Optional.ofNullable(now.axes().get(figure)).ifPresent(axis -> showTicks(scale, axis));
+    });
     return new VBox(2, title, help, scale);
   }
 

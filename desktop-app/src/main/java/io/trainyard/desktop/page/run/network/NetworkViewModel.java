@@ -109,17 +109,15 @@ public final class NetworkViewModel {
     context.start(
         question.guard(
             BackgroundTask.unlisted(id, progress -> context.client().runs().network(id))
-                .onSuccess(
-                    network -> {
-                      stored = network;
-                      complete = ended;
-                      publish();
-                    })
-                .onFailure(
-                    cause -> {
-                      failure = cause;
-                      publish();
-                    })));
+                .onSuccess(network -> {
+                  stored = network;
+                  complete = ended;
+                  publish();
+                })
+                .onFailure(cause -> {
+                  failure = cause;
+                  publish();
+                })));
   }
 
   private void publish() {

@@ -54,13 +54,12 @@ final class ClassFiguresView extends BarList {
             Comparator.comparing(
                 ClassFigures::recall, Comparator.nullsLast(Comparator.naturalOrder())))
         .limit(MAX_CLASSES)
-        .forEach(
-            figures -> {
-              add(figures);
-              further.forEach(
-                  column -> extend(BarList.figure(column.text().apply(figures), column.style())));
-              addSamples(figures, samples);
-            });
+        .forEach(figures -> {
+          add(figures);
+          further.forEach(
+              column -> extend(BarList.figure(column.text().apply(figures), column.style())));
+          addSamples(figures, samples);
+        });
   }
 
   private void addSamples(ClassFigures figures, List<ItemSample> samples) {

@@ -121,11 +121,10 @@ final class ConfusionMatrixView extends Region {
       cell.setStyle("-fx-background-color: " + css(colour, strength) + ";");
     }
     cell.setTooltip(new Tooltip(sentence(actual, predicted)));
-    cell.setOnMouseClicked(
-        event -> {
-          requestFocus();
-          select(actual * counts.size() + predicted);
-        });
+    cell.setOnMouseClicked(event -> {
+      requestFocus();
+      select(actual * counts.size() + predicted);
+    });
     return cell;
   }
 

@@ -41,12 +41,8 @@ final class FineTuneButton {
       run.work()
           .encoder()
           .filter(Encoder::isTunable)
-          .ifPresent(
-              encoder ->
-                  load(
-                      dataset,
-                      encoder,
-                      Remedy.fineTune(dataset, run.training().hyperparameters())));
+          .ifPresent(encoder ->
+              load(dataset, encoder, Remedy.fineTune(dataset, run.training().hyperparameters())));
     }
   }
 
@@ -55,11 +51,10 @@ final class FineTuneButton {
     context.start(
         BackgroundTask.unlisted(
                 dataset, progress -> new DatasetApi(context.connection()).defaults(dataset))
-            .onSuccess(
-                defaults ->
-                    Optional.ofNullable(defaults.expected().fineTuningSeconds().get(encoder.key()))
-                        .filter(seconds -> remedy.equals(offered))
-                        .ifPresent(this::offer))
+            .onSuccess(defaults ->
+                Optional.ofNullable(defaults.expected().fineTuningSeconds().get(encoder.key()))
+                    .filter(seconds -> remedy.equals(offered))
+                    .ifPresent(this::offer))
             .orLog("A result offers no fine-tuning"));
   }
 

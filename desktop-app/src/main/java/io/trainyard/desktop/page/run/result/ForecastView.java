@@ -93,11 +93,10 @@ final class ForecastView extends VBox {
     figuresByName.clear();
     Optional.ofNullable(assessment.estimate())
         .map(Estimate::span)
-        .ifPresent(
-            span ->
-                assessment
-                    .series()
-                    .forEach(series -> figuresByName.put(series.name(), figures(series, span))));
+        .ifPresent(span ->
+            assessment
+                .series()
+                .forEach(series -> figuresByName.put(series.name(), figures(series, span))));
     series.getItems().setAll(charts);
     series.getSelectionModel().selectFirst();
     series.setVisible(charts.size() > 1);

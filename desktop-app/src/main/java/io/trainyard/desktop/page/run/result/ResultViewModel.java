@@ -75,14 +75,13 @@ final class ResultViewModel {
     failure.set(Optional.empty());
     context.start(
         BackgroundTask.unlisted(shown.runId(), progress -> fetch(shown))
-            .onSuccess(
-                loaded ->
-                    ifShown(
-                        shown,
-                        () -> {
-                          threshold.set(loaded.threshold());
-                          assessment.set(Optional.of(loaded.assessment()));
-                        }))
+            .onSuccess(loaded ->
+                ifShown(
+                    shown,
+                    () -> {
+                      threshold.set(loaded.threshold());
+                      assessment.set(Optional.of(loaded.assessment()));
+                    }))
             .onFailure(cause -> ifShown(shown, () -> failure.set(Optional.of(cause)))));
   }
 
@@ -108,10 +107,8 @@ final class ResultViewModel {
         dataset,
         found.size(),
         IntStream.range(0, found.size())
-            .mapToObj(
-                i ->
-                    new ItemList.Item(
-                        "test", at.get(i), found.get(i), answer, null, false, List.of()))
+            .mapToObj(i ->
+                new ItemList.Item("test", at.get(i), found.get(i), answer, null, false, List.of()))
             .toList());
   }
 

@@ -89,9 +89,8 @@ final class ThresholdView extends HBox {
     classes = figures;
     points =
         next.points().stream()
-            .filter(
-                point ->
-                    point.threshold() >= MIN_THRESHOLD && point.threshold() <= 1 - MIN_THRESHOLD)
+            .filter(point ->
+                point.threshold() >= MIN_THRESHOLD && point.threshold() <= 1 - MIN_THRESHOLD)
             .toList();
     slider.setMax(points.size() - 1);
     curve = points.isEmpty() ? null : next;

@@ -175,14 +175,13 @@ public final class LayerEditorDialog {
     text.setId("layers-text");
     text.setAccessibleText(texts.get("layers.text"));
     text.textProperty()
-        .addListener(
-            (o, before, typed) -> {
-              if (!writing) {
-                writing = true;
-                editor.type(typed);
-                writing = false;
-              }
-            });
+        .addListener((o, before, typed) -> {
+          if (!writing) {
+            writing = true;
+            editor.type(typed);
+            writing = false;
+          }
+        });
     Nodes.fillWidth(text);
     Button copy =
         Buttons.withId(

@@ -137,11 +137,10 @@ public final class LayerEditorViewModel {
   /** The examples of the layers that networks of the model type can have. */
   List<LayerSpec> addable() {
     return LayerWords.EXAMPLES.stream()
-        .map(
-            example ->
-                model == ModelType.CNN
-                    ? example
-                    : example.replace("(conv 32, relu, conv 32)", DENSE_BLOCK))
+        .map(example ->
+            model == ModelType.CNN
+                ? example
+                : example.replace("(conv 32, relu, conv 32)", DENSE_BLOCK))
         .map(example -> LayerText.parse(example).get(0))
         .filter(layer -> model == ModelType.CNN || !OF_PICTURES.contains(layer.keyword()))
         .filter(layer -> model == ModelType.LSTM || !(layer instanceof LayerSpec.Lstm))
@@ -323,11 +322,10 @@ public final class LayerEditorViewModel {
         .filter(layer -> Objects.equals(layer.number(), index + 1) && !layer.shortcut())
         .filter(layer -> index < draft().sharedRows(described))
         .limit(1)
-        .flatMap(
-            own ->
-                Stream.concat(
-                    Stream.of(own),
-                    table.stream().filter(it -> it.shortcut() && own.name().equals(it.block()))))
+        .flatMap(own ->
+            Stream.concat(
+                Stream.of(own),
+                table.stream().filter(it -> it.shortcut() && own.name().equals(it.block()))))
         .toList();
   }
 

@@ -70,12 +70,11 @@ final class LayerRow extends VBox {
     getStyleClass().add("layer-row");
     setId("layer-" + (index + 1));
     setAccessibleRole(AccessibleRole.LIST_ITEM);
-    setOnMousePressed(
-        event -> {
-          // The scroll pane would take the focus for itself.
-          event.consume();
-          requestFocus();
-        });
+    setOnMousePressed(event -> {
+      // The scroll pane would take the focus for itself.
+      event.consume();
+      requestFocus();
+    });
     focusWithinProperty().addListener((o, before, within) -> editor.select(within ? index : -1));
   }
 
@@ -149,12 +148,11 @@ final class LayerRow extends VBox {
     Nodes.fixWidth(field, position == 0 ? 52 : 34);
     field
         .textProperty()
-        .addListener(
-            (o, before, typed) -> {
-              if (!updating && !typed.isEmpty()) {
-                editor.set(index, currentValues().get(position), numberOf(typed));
-              }
-            });
+        .addListener((o, before, typed) -> {
+          if (!updating && !typed.isEmpty()) {
+            editor.set(index, currentValues().get(position), numberOf(typed));
+          }
+        });
     field.focusedProperty().addListener((o, before, focused) -> showValues(!focused));
     return field;
   }

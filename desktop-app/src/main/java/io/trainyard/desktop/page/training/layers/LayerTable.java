@@ -104,7 +104,7 @@ final class LayerTable extends VBox {
     front.getChildren().setAll(before);
     back.getChildren().clear();
     if (!all.isEmpty()) {
-      LayerView output = all.get(all.size() - 1);
+      LayerView output = all.getLast();
       long parameters = editor.network().isPresent() ? output.parameters() : 0;
       back.getChildren().add(fixedRow("output", output.outputShape(), parameters));
     }

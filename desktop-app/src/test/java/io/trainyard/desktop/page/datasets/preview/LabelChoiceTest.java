@@ -76,25 +76,24 @@ class LabelChoiceTest {
     api.staged = Json.read(Json.bytes(upload), StagedUpload.class);
 
     String offered =
-        WindowThread.get(
-            () -> {
-              viewModel.show(api.staged);
-              Node node = new LabelChoice(viewModel, ENGLISH);
-              ComboBox<?> kind = (ComboBox<?>) node.lookup("#label-kind");
-              String forecast = String.valueOf(kind.getItems().get(3));
-              kind.getSelectionModel().select(3);
-              tasks.doAll();
-              viewModel.show(api.staged);
-              TextField steps = (TextField) node.lookup("#horizon");
-              for (String typed : List.of("soon", "30")) {
-                steps.setText(typed);
-                steps.fireEvent(new ActionEvent());
-                tasks.doAll();
-              }
-              kind.getSelectionModel().select(1);
-              tasks.doAll();
-              return forecast;
-            });
+        WindowThread.get(() -> {
+          viewModel.show(api.staged);
+          Node node = new LabelChoice(viewModel, ENGLISH);
+          ComboBox<?> kind = (ComboBox<?>) node.lookup("#label-kind");
+          String forecast = String.valueOf(kind.getItems().get(3));
+          kind.getSelectionModel().select(3);
+          tasks.doAll();
+          viewModel.show(api.staged);
+          TextField steps = (TextField) node.lookup("#horizon");
+          for (String typed : List.of("soon", "30")) {
+            steps.setText(typed);
+            steps.fireEvent(new ActionEvent());
+            tasks.doAll();
+          }
+          kind.getSelectionModel().select(1);
+          tasks.doAll();
+          return forecast;
+        });
 
     assertThat(offered).contains("for the next 8 weeks");
     assertThat(api.requests).hasSize(3);
@@ -118,20 +117,18 @@ class LabelChoiceTest {
 
   @Test
   void tagsAreAnAnswerAndTheRemedyOfTheirNote() throws Exception {
-    WindowThread.get(
-        () -> {
-          viewModel.show(api.staged);
-          ComboBox<?> kind =
-              (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).lookup("#label-kind");
-          kind.getSelectionModel().select(2);
-          tasks.doAll();
-          String note = ImportNote.LOOKS_LIKE_TAGS.sentence("survived", "a|b");
-          viewModel.undo();
-          tasks.doAll();
-          viewModel.apply(WarningRemedy.of(note, api.staged.preview()).orElseThrow());
-          tasks.doAll();
-          return kind;
-        });
+    WindowThread.get(() -> {
+      viewModel.show(api.staged);
+      ComboBox<?> kind = (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).lookup("#label-kind");
+      kind.getSelectionModel().select(2);
+      tasks.doAll();
+      String note = ImportNote.LOOKS_LIKE_TAGS.sentence("survived", "a|b");
+      viewModel.undo();
+      tasks.doAll();
+      viewModel.apply(WarningRemedy.of(note, api.staged.preview()).orElseThrow());
+      tasks.doAll();
+      return kind;
+    });
 
     assertThat(api.requests)
         .extracting(request -> request.contains("predict=tags"))
@@ -140,16 +137,15 @@ class LabelChoiceTest {
 
   /** Returns the column that is shown after the master's answer. */
   private Object choose(String name) throws Exception {
-    return WindowThread.get(
-        () -> {
-          viewModel.show(api.staged);
-          ComboBox<?> column =
-              (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).lookup("#label-column");
-          column
-              .getSelectionModel()
-              .select(column.getItems().stream().map(String::valueOf).toList().indexOf(name));
-          tasks.doAll();
-          return column.getValue();
-        });
+    return WindowThread.get(() -> {
+      viewModel.show(api.staged);
+      ComboBox<?> column =
+          (ComboBox<?>) new LabelChoice(viewModel, ENGLISH).lookup("#label-column");
+      column
+          .getSelectionModel()
+          .select(column.getItems().stream().map(String::valueOf).toList().indexOf(name));
+      tasks.doAll();
+      return column.getValue();
+    });
   }
 }

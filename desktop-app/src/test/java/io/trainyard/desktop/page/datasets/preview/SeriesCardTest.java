@@ -102,17 +102,16 @@ class SeriesCardTest {
   })
   void eachChoiceIsSentOnceAndOnlyAnotherStepDropsTheHorizon(
       String field, String value, boolean horizon) throws Exception {
-    WindowThread.get(
-        () -> {
-          Node control = card().lookup("#" + field);
-          if (control instanceof ComboBox<?> box) {
-            box.getSelectionModel().select(box.getItems().indexOf(value));
-          } else {
-            ((CheckBox) control).fire();
-          }
-          tasks.doAll();
-          return control;
-        });
+    WindowThread.get(() -> {
+      Node control = card().lookup("#" + field);
+      if (control instanceof ComboBox<?> box) {
+        box.getSelectionModel().select(box.getItems().indexOf(value));
+      } else {
+        ((CheckBox) control).fire();
+      }
+      tasks.doAll();
+      return control;
+    });
 
     assertThat(api.requests).singleElement().asString().contains(field + "=" + value);
     assertThat(api.requests.get(0).contains("horizon=14")).isEqualTo(horizon);
@@ -121,18 +120,17 @@ class SeriesCardTest {
   @ParameterizedTest
   @CsvSource({"region, 'GB-SCT,2026-06-15'", "ownDates, 'GB,2026-07-01=Fair'"})
   void aRegionKeepsTheOwnDatesAndTheseKeepTheCountry(String field, String sent) throws Exception {
-    WindowThread.get(
-        () -> {
-          Node control = card("GB,2026-06-15", Map.of("GB-SCT", "Scotland")).lookup("#" + field);
-          if (control instanceof ComboBox<?> box) {
-            box.getSelectionModel().selectLast();
-          } else {
-            ((TextField) control).setText("2026-07-01=Fair");
-            control.fireEvent(new ActionEvent());
-          }
-          tasks.doAll();
-          return control;
-        });
+    WindowThread.get(() -> {
+      Node control = card("GB,2026-06-15", Map.of("GB-SCT", "Scotland")).lookup("#" + field);
+      if (control instanceof ComboBox<?> box) {
+        box.getSelectionModel().selectLast();
+      } else {
+        ((TextField) control).setText("2026-07-01=Fair");
+        control.fireEvent(new ActionEvent());
+      }
+      tasks.doAll();
+      return control;
+    });
 
     assertThat(api.requests).singleElement().asString().contains("holidays=" + sent);
   }
@@ -142,18 +140,15 @@ class SeriesCardTest {
     api.refusal = new TrainyardException(ErrorCode.INVALID_DATASET, "Too few months.");
 
     List<Object> shown =
-        WindowThread.get(
-            () -> {
-              SeriesCard card = card();
-              ComboBox<?> every = (ComboBox<?>) card.lookup("#every");
-              every.getSelectionModel().selectLast();
-              tasks.doAll();
-              Label reason = (Label) card.lookup(".danger-text");
-              return List.of(
-                  every.getValue(),
-                  reason.isVisible(),
-                  ((Label) card.lookup(".card-title")).getText());
-            });
+        WindowThread.get(() -> {
+          SeriesCard card = card();
+          ComboBox<?> every = (ComboBox<?>) card.lookup("#every");
+          every.getSelectionModel().selectLast();
+          tasks.doAll();
+          Label reason = (Label) card.lookup(".danger-text");
+          return List.of(
+              every.getValue(), reason.isVisible(), ((Label) card.lookup(".card-title")).getText());
+        });
 
     assertThat(shown).startsWith("day", true);
     assertThat(shown.get(2)).asString().contains("Summe", "fare");
@@ -175,16 +170,15 @@ class SeriesCardTest {
                 rivals.stream().map(DataWarning::sentence).toList()));
 
     int boxes =
-        WindowThread.get(
-            () -> {
-              viewModel.show(dated);
-              UploadWarnings warnings = new UploadWarnings(viewModel, GERMAN);
-              warnings.show(dated.preview());
-              FlowPane buttons = (FlowPane) warnings.lookup(".button").getParent();
-              ((Button) buttons.getChildren().get(answer)).fire();
-              tasks.doAll();
-              return warnings.getChildren().size();
-            });
+        WindowThread.get(() -> {
+          viewModel.show(dated);
+          UploadWarnings warnings = new UploadWarnings(viewModel, GERMAN);
+          warnings.show(dated.preview());
+          FlowPane buttons = (FlowPane) warnings.lookup(".button").getParent();
+          ((Button) buttons.getChildren().get(answer)).fire();
+          tasks.doAll();
+          return warnings.getChildren().size();
+        });
 
     assertThat(boxes).isEqualTo(1);
     assertThat(api.requests).singleElement().asString().contains(option);

@@ -83,11 +83,10 @@ class NetworkViewTest {
   @BeforeAll
   static void toolkit() throws Exception {
     WindowThread.start();
-    WindowThread.get(
-        () -> {
-          StyleSheets.loadFonts();
-          return true;
-        });
+    WindowThread.get(() -> {
+      StyleSheets.loadFonts();
+      return true;
+    });
   }
 
   @AfterEach
@@ -219,28 +218,25 @@ class NetworkViewTest {
     master.on(RUN + "/clone", SampleRuns.run("mended", RunState.QUEUED));
     master.on(RUN + "/cancel", SampleRuns.run("deep", RunState.CANCELLED));
     open(RunState.RUNNING);
-    act(
-        () -> {
-          Stage stage = new Stage();
-          stage.setScene(root.getScene());
-        });
+    act(() -> {
+      Stage stage = new Stage();
+      stage.setScene(root.getScene());
+    });
 
-    act(
-        () ->
-            IntStream.range(0, 2).forEach(click -> ((Button) root.lookup(".remedy-clone")).fire()));
+    act(() ->
+        IntStream.range(0, 2).forEach(click -> ((Button) root.lookup(".remedy-clone")).fire()));
     assertThat(window.opened()).containsExactly("mended");
     assertThat(master.body(RUN + "/clone")).contains("\"name\":\"deep-2\"");
     assertThat(master.requests())
         .containsOnlyOnce("POST " + RUN + "/clone")
         .doesNotContain("POST " + RUN + "/cancel");
 
-    act(
-        () ->
-            Window.getWindows().stream()
-                .map(open -> open.getScene().lookup(".dialog-pane .button.danger"))
-                .filter(Objects::nonNull)
-                .toList()
-                .forEach(yes -> ((Button) yes).fire()));
+    act(() ->
+        Window.getWindows().stream()
+            .map(open -> open.getScene().lookup(".dialog-pane .button.danger"))
+            .filter(Objects::nonNull)
+            .toList()
+            .forEach(yes -> ((Button) yes).fire()));
     assertThat(master.requests()).contains("POST " + RUN + "/cancel");
   }
 
@@ -331,18 +327,17 @@ class NetworkViewTest {
     RunView run =
         SampleRuns.run(
             "deep", state, json -> json.remove(state == RunState.SUCCEEDED ? "error" : "result"));
-    act(
-        () -> {
-          viewModel = new NetworkViewModel(context);
-          view = new NetworkView(context, viewModel);
-          tab = new ToggleButton();
-          tab.setSelected(true);
-          root = new VBox(14, new FindingBanner(context, viewModel, tab), view);
-          VBox.setVgrow(view, Priority.ALWAYS);
-          StyleSheets.apply(new Scene(root, width, height), Theme.DARK);
-          StyleSheets.addTo(root, "chart/chart.css", "page/run/run.css");
-          viewModel.show(run, feed.network());
-        });
+    act(() -> {
+      viewModel = new NetworkViewModel(context);
+      view = new NetworkView(context, viewModel);
+      tab = new ToggleButton();
+      tab.setSelected(true);
+      root = new VBox(14, new FindingBanner(context, viewModel, tab), view);
+      VBox.setVgrow(view, Priority.ALWAYS);
+      StyleSheets.apply(new Scene(root, width, height), Theme.DARK);
+      StyleSheets.addTo(root, "chart/chart.css", "page/run/run.css");
+      viewModel.show(run, feed.network());
+    });
   }
 
   private void deliver(Metric... points) throws Exception {
@@ -351,25 +346,23 @@ class NetworkViewTest {
   }
 
   private void press(KeyCode key) throws Exception {
-    act(
-        () ->
-            root.lookup("#network-layers")
-                .fireEvent(
-                    new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false)));
+    act(() ->
+        root.lookup("#network-layers")
+            .fireEvent(
+                new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false)));
   }
 
   /** Also answers the requests that it causes. The first layout tells the list its width. */
   private void act(Runnable action) throws Exception {
-    WindowThread.get(
-        () -> {
-          action.run();
-          window.tasks().doAll();
-          for (int i = 0; i < 3; i++) {
-            root.applyCss();
-            root.layout();
-          }
-          return true;
-        });
+    WindowThread.get(() -> {
+      action.run();
+      window.tasks().doAll();
+      for (int i = 0; i < 3; i++) {
+        root.applyCss();
+        root.layout();
+      }
+      return true;
+    });
   }
 
   private List<String> rows() throws Exception {
@@ -382,16 +375,13 @@ class NetworkViewTest {
 
   /** Reads the visible nodes from the top down. */
   private <T> List<T> read(String query, Function<Node, T> property) throws Exception {
-    return WindowThread.get(
-        () ->
-            root.lookupAll(query).stream()
-                .filter(
-                    node ->
-                        Stream.iterate(node, Objects::nonNull, Node::getParent)
-                            .allMatch(Node::isVisible))
-                .filter(node -> !(node instanceof ListCell<?> cell && cell.isEmpty()))
-                .sorted(Comparator.comparingDouble(node -> node.localToScene(0, 0).getY()))
-                .map(property)
-                .toList());
+    return WindowThread.get(() ->
+        root.lookupAll(query).stream()
+            .filter(node ->
+                Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
+            .filter(node -> !(node instanceof ListCell<?> cell && cell.isEmpty()))
+            .sorted(Comparator.comparingDouble(node -> node.localToScene(0, 0).getY()))
+            .map(property)
+            .toList());
   }
 }

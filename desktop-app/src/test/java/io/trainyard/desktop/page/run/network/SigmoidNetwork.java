@@ -42,16 +42,15 @@ final class SigmoidNetwork {
     return new NetworkSample(
         iteration,
         IntStream.rangeClosed(1, depth)
-            .mapToObj(
-                i ->
-                    new LayerStatistics(
-                        "dense" + i,
-                        0.3 * Math.pow(10, i - depth),
-                        2e-3,
-                        0.5,
-                        0.07,
-                        iteration / 1e3,
-                        weights))
+            .mapToObj(i ->
+                new LayerStatistics(
+                    "dense" + i,
+                    0.3 * Math.pow(10, i - depth),
+                    2e-3,
+                    0.5,
+                    0.07,
+                    iteration / 1e3,
+                    weights))
             .toList());
   }
 

@@ -23,30 +23,21 @@ class ClassFiguresViewTest {
   void aTagHasItsThresholdAndConfidence() throws Exception {
     WindowThread.start();
     List<String> words =
-        WindowThread.get(
-            () -> {
-              ClassFiguresView view = new ClassFiguresView(new FakeWindow().withoutDataset(folder));
-              ClassFigures red =
-                  new ClassFigures("red", 10, 8, 16, 0.5, 0.8, null, null, null).ofTag(0.37, 0.61);
-              ItemPage none = ItemPage.of(List.of());
-              view.show(
-                  Assessment.withoutVerdict(
-                      null,
-                      List.of(),
-                      List.of(red),
-                      null,
-                      List.of(),
-                      List.of(),
-                      none,
-                      none,
-                      List.of()),
-                  List.of(),
-                  LabelPresenters.of(LabelKind.TAGS));
-              return ((ScrollPane) view)
-                  .getContent().lookupAll(".label").stream()
-                      .map(label -> ((Label) label).getText())
-                      .toList();
-            });
+        WindowThread.get(() -> {
+          ClassFiguresView view = new ClassFiguresView(new FakeWindow().withoutDataset(folder));
+          ClassFigures red =
+              new ClassFigures("red", 10, 8, 16, 0.5, 0.8, null, null, null).ofTag(0.37, 0.61);
+          ItemPage none = ItemPage.of(List.of());
+          view.show(
+              Assessment.withoutVerdict(
+                  null, List.of(), List.of(red), null, List.of(), List.of(), none, none, List.of()),
+              List.of(),
+              LabelPresenters.of(LabelKind.TAGS));
+          return ((ScrollPane) view)
+              .getContent().lookupAll(".label").stream()
+                  .map(label -> ((Label) label).getText())
+                  .toList();
+        });
 
     assertThat(words)
         .contains("Tag", "Threshold", "Confidence")

@@ -35,18 +35,17 @@ class FineTuneButtonTest {
               SampleOptions.longTraining(),
               new ExpectedTimes(1, Map.of(), Map.of("minilm", 240L), null),
               List.of()));
-      WindowThread.get(
-          () -> {
-            FineTuneButton button =
-                new FineTuneButton(
-                    window.context(new FakeConnection(master.client()), folder), applied::add);
-            assertThat(offers(button, Map.of("encoder", "minilm"))).isTrue();
-            assertThat(button.node().getText()).startsWith("Fine-tune (").contains("4");
-            button.node().fire();
-            assertThat(offers(button, Map.of("encoder", "minilm", "fineTune", true))).isFalse();
-            assertThat(offers(button, Map.of("encoder", "resnet18"))).isFalse();
-            return button;
-          });
+      WindowThread.get(() -> {
+        FineTuneButton button =
+            new FineTuneButton(
+                window.context(new FakeConnection(master.client()), folder), applied::add);
+        assertThat(offers(button, Map.of("encoder", "minilm"))).isTrue();
+        assertThat(button.node().getText()).startsWith("Fine-tune (").contains("4");
+        button.node().fire();
+        assertThat(offers(button, Map.of("encoder", "minilm", "fineTune", true))).isFalse();
+        assertThat(offers(button, Map.of("encoder", "resnet18"))).isFalse();
+        return button;
+      });
     }
     assertThat(applied.get(0).trainRequest().orElseThrow().additional())
         .isEqualTo(Map.of("encoder", "minilm", "fineTune", true));

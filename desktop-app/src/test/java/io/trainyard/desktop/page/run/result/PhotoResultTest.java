@@ -54,21 +54,20 @@ class PhotoResultTest {
       master
           .on("/api/v1/models/a/assessment", assessment)
           .on("/api/v1/datasets/id/samples", SamplePhotos.of("glass", "metal"));
-      WindowThread.get(
-          () -> {
-            ResultView view =
-                new ResultView(
-                    new DatasetChanges(
-                        window.context(language, new FakeConnection(master.client()), folder)),
-                    () -> {});
-            StyleSheets.apply(new Scene(view, 768, 480), Theme.LIGHT);
-            view.show(SampleRuns.run("a", RunState.SUCCEEDED, run -> run.put("datasetId", "id")));
-            window.tasks().doAll();
-            view.applyCss();
-            view.layout();
-            assertThat(view.lookupAll(".image-view")).hasSize(20);
-            return view;
-          });
+      WindowThread.get(() -> {
+        ResultView view =
+            new ResultView(
+                new DatasetChanges(
+                    window.context(language, new FakeConnection(master.client()), folder)),
+                () -> {});
+        StyleSheets.apply(new Scene(view, 768, 480), Theme.LIGHT);
+        view.show(SampleRuns.run("a", RunState.SUCCEEDED, run -> run.put("datasetId", "id")));
+        window.tasks().doAll();
+        view.applyCss();
+        view.layout();
+        assertThat(view.lookupAll(".image-view")).hasSize(20);
+        return view;
+      });
     }
   }
 }

@@ -208,10 +208,9 @@ class ResultViewTest {
 
     act(() -> ((Slider) view.lookup("#threshold")).setValue(0));
     assertThat(texts())
-        .anyMatch(
-            text ->
-                text.startsWith(
-                    "The model finds 54 items of “yes” (recall 90 %), with 25 false positives"));
+        .anyMatch(text ->
+            text.startsWith(
+                "The model finds 54 items of “yes” (recall 90 %), with 25 false positives"));
     assertThat(content().dots()).containsExactly(new Point2D(0.25, 0.9));
     assertThat(view.lookup("#store-threshold").isDisabled()).isFalse();
     press("Use the threshold");
@@ -328,67 +327,58 @@ class ResultViewTest {
       Problem tooOld = Problem.of(ErrorCode.NOT_FOUND, "Too old.");
       master.on(MODEL + "/improvement", tooOld).on("/api/v1/runs/a/changes", tooOld);
     }
-    act(
-        () -> {
-          view =
-              new ResultView(
-                  new DatasetChanges(
-                      window.context(language, new FakeConnection(master.client()), folder)),
-                  () -> window.opened().add("add items"));
-          new Scene(view, 768, 520)
-              .getStylesheets()
-              .addAll(
-                  StyleSheets.sheet("theme/dark.css"),
-                  StyleSheets.sheet("theme/trainyard.css"),
-                  StyleSheets.sheet("page/run/run.css"));
-          view.show(run);
-        });
+    act(() -> {
+      view =
+          new ResultView(
+              new DatasetChanges(
+                  window.context(language, new FakeConnection(master.client()), folder)),
+              () -> window.opened().add("add items"));
+      new Scene(view, 768, 520)
+          .getStylesheets()
+          .addAll(
+              StyleSheets.sheet("theme/dark.css"),
+              StyleSheets.sheet("theme/trainyard.css"),
+              StyleSheets.sheet("page/run/run.css"));
+      view.show(run);
+    });
   }
 
   private void press(String text) throws Exception {
-    act(
-        () ->
-            ((ButtonBase)
-                    visible(view)
-                        .filter(
-                            node ->
-                                node instanceof ButtonBase button && text.equals(button.getText()))
-                        .findFirst()
-                        .orElseThrow())
-                .fire());
+    act(() ->
+        ((ButtonBase)
+                visible(view)
+                    .filter(
+                        node -> node instanceof ButtonBase button && text.equals(button.getText()))
+                    .findFirst()
+                    .orElseThrow())
+            .fire());
   }
 
   private void act(Runnable action) throws Exception {
-    WindowThread.get(
-        () -> {
-          action.run();
-          window.tasks().doAll();
-          view.applyCss();
-          view.layout();
-          return view;
-        });
+    WindowThread.get(() -> {
+      action.run();
+      window.tasks().doAll();
+      view.applyCss();
+      view.layout();
+      return view;
+    });
   }
 
   private PlainChart.Content content() throws Exception {
-    return WindowThread.get(
-        () ->
-            Objects.requireNonNull(
-                ((PlainChart)
-                        visible(view)
-                            .filter(PlainChart.class::isInstance)
-                            .findFirst()
-                            .orElseThrow())
-                    .content()));
+    return WindowThread.get(() ->
+        Objects.requireNonNull(
+            ((PlainChart)
+                    visible(view).filter(PlainChart.class::isInstance).findFirst().orElseThrow())
+                .content()));
   }
 
   private List<String> texts() throws Exception {
-    return WindowThread.get(
-        () ->
-            visible(view)
-                .filter(Labeled.class::isInstance)
-                .map(node -> ((Labeled) node).getText())
-                .filter(Objects::nonNull)
-                .toList());
+    return WindowThread.get(() ->
+        visible(view)
+            .filter(Labeled.class::isInstance)
+            .map(node -> ((Labeled) node).getText())
+            .filter(Objects::nonNull)
+            .toList());
   }
 
   private static Stream<Node> visible(Node node) {

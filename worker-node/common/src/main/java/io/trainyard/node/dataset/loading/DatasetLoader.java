@@ -227,11 +227,10 @@ public final class DatasetLoader implements AutoCloseable {
       for (int i = 0; i < source.chunks(); i++) {
         int index = i;
         fetches.add(
-            fetchers.submit(
-                () ->
-                    source instanceof CachedChunkSource cached
-                        ? cached.get(index)
-                        : source.load(index)));
+            fetchers.submit(() ->
+                source instanceof CachedChunkSource cached
+                    ? cached.get(index)
+                    : source.load(index)));
       }
       try {
         List<Chunk> all = new ArrayList<>();

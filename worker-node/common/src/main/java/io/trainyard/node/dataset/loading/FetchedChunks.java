@@ -56,13 +56,12 @@ public final class FetchedChunks implements PartStore, AutoCloseable {
   @Override
   public PartSchedule.Holding holding() {
     List<Integer> held = new ArrayList<>();
-    fetches.forEach(
-        (part, fetch) -> {
-          if (fetch.isDone()) {
-            var unused = DatasetLoader.await(fetch);
-            held.add(part);
-          }
-        });
+    fetches.forEach((part, fetch) -> {
+      if (fetch.isDone()) {
+        var _ = DatasetLoader.await(fetch);
+        held.add(part);
+      }
+    });
     return new PartSchedule.Holding(held, capacity);
   }
 

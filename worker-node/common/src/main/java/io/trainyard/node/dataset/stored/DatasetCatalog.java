@@ -188,11 +188,10 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
         blobs
             .readRaw(id)
             .or(() -> copyOf(table.all(), id).flatMap(copy -> blobs.readRaw(copy.id())))
-            .orElseThrow(
-                () ->
-                    new TrainyardException(
-                        ErrorCode.DATASET_NOT_FOUND,
-                        "Dataset %s is no longer stored.".formatted(Words.printable(id))));
+            .orElseThrow(() ->
+                new TrainyardException(
+                    ErrorCode.DATASET_NOT_FOUND,
+                    "Dataset %s is no longer stored.".formatted(Words.printable(id))));
     try {
       return Json.read(Checksums.toArray(json), DatasetManifest.class);
     } catch (IOException e) {

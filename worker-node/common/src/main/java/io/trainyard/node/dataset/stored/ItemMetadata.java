@@ -146,7 +146,7 @@ public final class ItemMetadata {
           "its items have wrong ids");
     }
     // Reading these lists also verifies them.
-    var unused = List.of(items.confirmedAt(0), items.basisStrata(), items.basisGroups());
+    var _ = List.of(items.confirmedAt(0), items.basisStrata(), items.basisGroups());
   }
 
   private static int countDifferent(IntStream groups) {

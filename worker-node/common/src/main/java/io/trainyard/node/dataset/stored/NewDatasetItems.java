@@ -91,10 +91,8 @@ public record NewDatasetItems(
    */
   public LongStream indices(Split split) {
     return given(split)
-        .map(
-            items ->
-                LongStream.range(0, items.items())
-                    .map(new InterleavedOrder(items.items())::indexAt))
+        .map(items ->
+            LongStream.range(0, items.items()).map(new InterleavedOrder(items.items())::indexAt))
         .orElseGet(() -> arrangement.splits().indices(split));
   }
 

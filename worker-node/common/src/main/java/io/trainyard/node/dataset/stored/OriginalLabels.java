@@ -35,7 +35,7 @@ public final class OriginalLabels {
   public OriginalLabels(VersionChain now) {
     List<VersionChain> chain = now.newestFirst().toList();
     this.now = now;
-    this.oldest = new StoredItems(chain.get(chain.size() - 1).manifest(), now.blobs());
+    this.oldest = new StoredItems(chain.getLast().manifest(), now.blobs());
     this.type = LabelType.of(now.manifest());
     now.manifest().labels().forEach(name -> indices.put(name, indices.size()));
     oldest.manifest().labels().forEach(name -> names.put(name, name));

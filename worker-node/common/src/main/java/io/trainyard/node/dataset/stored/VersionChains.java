@@ -37,14 +37,12 @@ public record VersionChains(List<DatasetView> all) {
     return all.stream()
         .filter(view -> view.id().equals(ref) || view.hasName(ref))
         .findFirst()
-        .or(
-            () ->
-                all.stream()
-                    .filter(
-                        view ->
-                            view.allNames().stream()
-                                .anyMatch(name -> ref.equals(name + "@" + view.versionNumber())))
-                    .findFirst());
+        .or(() ->
+            all.stream()
+                .filter(view ->
+                    view.allNames().stream()
+                        .anyMatch(name -> ref.equals(name + "@" + view.versionNumber())))
+                .findFirst());
   }
 
   boolean isNewest(DatasetView view) {
@@ -90,16 +88,15 @@ public record VersionChains(List<DatasetView> all) {
   public Optional<String> joinedBy(String id, @Nullable StoredVersion version) {
     int number = version == null ? 1 : version.info().number();
     return all.stream()
-        .filter(
-            view ->
-                (version != null
-                        && version.info().parent().equals(view.id())
-                        && view.versionNumber() == number - 1
-                        && isNewest(view))
-                    || (view.version() != null
-                        && view.version().parent().equals(id)
-                        && view.versionNumber() == number + 1
-                        && isOldest(view)))
+        .filter(view ->
+            (version != null
+                    && version.info().parent().equals(view.id())
+                    && view.versionNumber() == number - 1
+                    && isNewest(view))
+                || (view.version() != null
+                    && view.version().parent().equals(id)
+                    && view.versionNumber() == number + 1
+                    && isOldest(view)))
         .map(DatasetView::name)
         .findFirst();
   }

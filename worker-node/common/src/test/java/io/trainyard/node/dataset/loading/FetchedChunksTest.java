@@ -82,11 +82,10 @@ class FetchedChunksTest {
     parts.hold(List.of(TRAINING_CHUNKS + BROKEN_TEST_CHUNK));
 
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(parts::holding)
-                    .isInstanceOf(TrainyardException.class)
-                    .hasMessageContaining("no answer"));
+        .untilAsserted(() ->
+            assertThatThrownBy(parts::holding)
+                .isInstanceOf(TrainyardException.class)
+                .hasMessageContaining("no answer"));
   }
 
   private void awaitHolding(Integer... held) {

@@ -74,7 +74,7 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
         if (time == first || actual(time - 1).isEmpty()) {
           lines.add(new ArrayList<>());
         }
-        lines.get(lines.size() - 1).add(new Point(time, actual(time).orElseThrow()));
+        lines.getLast().add(new Point(time, actual(time).orElseThrow()));
       }
     }
     return lines;
@@ -103,7 +103,7 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
   private static List<Point> widened(List<Point> line) {
     List<Point> wider = new ArrayList<>(line);
     if (!line.isEmpty()) {
-      Point last = line.get(line.size() - 1);
+      Point last = line.getLast();
       wider.add(0, new Point(line.get(0).time() - 0.3, line.get(0).value()));
       wider.add(new Point(last.time() + 0.3, last.value()));
     }

@@ -115,8 +115,7 @@ public record ComputerSentences(Sentences sentences) {
   public Optional<String> speedUp(RunView run) {
     return Optional.ofNullable(run.result())
         .map(RunResult::estimatedSpeedUp)
-        .map(
-            factor ->
-                sentences.get("computers.speedUp", computersOf(run).get(0).computer(), factor));
+        .map(factor ->
+            sentences.get("computers.speedUp", computersOf(run).get(0).computer(), factor));
   }
 }

@@ -148,20 +148,18 @@ public record RunFacts(
   private List<Fact> ofSettings() {
     Hyperparameters settings = run.training().hyperparameters();
     return HyperparameterCatalog.all().stream()
-        .filter(
-            setting ->
-                setting.group() == HyperparameterDefinition.Group.BASIC
-                    || setting == HyperparameterCatalog.OPTIMIZER
-                    || settings.additional().containsKey(setting.key()))
+        .filter(setting ->
+            setting.group() == HyperparameterDefinition.Group.BASIC
+                || setting == HyperparameterCatalog.OPTIMIZER
+                || settings.additional().containsKey(setting.key()))
         // A time takes the place of the epochs.
         .filter(
             setting -> setting != HyperparameterCatalog.EPOCHS || TimeText.secondsOf(settings) == 0)
-        .map(
-            setting ->
-                setting(
-                    setting.label(sentences.locale()),
-                    Optional.ofNullable(settings.additional().get(setting.key()))
-                        .orElseGet(() -> settings.get(setting, run.training().model()))))
+        .map(setting ->
+            setting(
+                setting.label(sentences.locale()),
+                Optional.ofNullable(settings.additional().get(setting.key()))
+                    .orElseGet(() -> settings.get(setting, run.training().model()))))
         .toList();
   }
 

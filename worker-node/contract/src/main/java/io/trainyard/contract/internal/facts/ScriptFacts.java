@@ -49,16 +49,15 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
   /** Says where the files are that the run does not have. */
   public Optional<String> unsent() {
     return Optional.ofNullable(script.unsent())
-        .map(
-            files ->
-                sentences.get(
-                    "fact.unsent.text",
-                    files.count(),
-                    sentences.numbers().bytes(files.bytes()),
-                    files.computer(),
-                    files.folder(),
-                    String.join(", ", files.names()),
-                    files.count() - files.names().size()));
+        .map(files ->
+            sentences.get(
+                "fact.unsent.text",
+                files.count(),
+                sentences.numbers().bytes(files.bytes()),
+                files.computer(),
+                files.folder(),
+                String.join(", ", files.names()),
+                files.count() - files.names().size()));
   }
 
   /** Words a value of any size: "0.3125", "12,412" or "1.250e-07". */

@@ -58,7 +58,7 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
     return sentences.get(
         "fact.workers.varied",
         changes.stream().mapToInt(WorkerCountChange::workers).max().orElseThrow(),
-        changes.get(changes.size() - 1).workers());
+        changes.getLast().workers());
   }
 
   private String change(WorkerCountChange change) {
@@ -91,11 +91,8 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
       return sentences.get("fact.workers.speeds", range.getMin(), range.getMax());
     }
     return speeds.stream()
-        .map(
-            speed ->
-                speed.worker()
-                    + " "
-                    + sentences.get("fact.speed", Math.round(speed.imagesPerSecond())))
+        .map(speed ->
+            speed.worker() + " " + sentences.get("fact.speed", Math.round(speed.imagesPerSecond())))
         .collect(Collectors.joining(", "));
   }
 

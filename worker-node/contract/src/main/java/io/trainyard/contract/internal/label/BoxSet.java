@@ -79,9 +79,8 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
       return Optional.of("a picture lies outside its item");
     }
     return Stream.concat(picture.boxes().stream(), picture.crowds().stream())
-        .filter(
-            box ->
-                box.classIndex() < 0 || box.classIndex() >= names.size() || !isInItem(box.bounds()))
+        .filter(box ->
+            box.classIndex() < 0 || box.classIndex() >= names.size() || !isInItem(box.bounds()))
         .findAny()
         .map(box -> "a box is impossible");
   }

@@ -18,13 +18,12 @@ public record ClassBox(int classIndex, double probability, BoundingBox bounds) {
   /** Reads the outputs of a model for one item. */
   public static List<ClassBox> ofOutputs(float[] outputs) {
     return IntStream.iterate(0, at -> at < outputs.length, at -> at + OUTPUT_VALUES)
-        .mapToObj(
-            at ->
-                new ClassBox(
-                    (int) outputs[at],
-                    outputs[at + 1],
-                    new BoundingBox(
-                        outputs[at + 2], outputs[at + 3], outputs[at + 4], outputs[at + 5])))
+        .mapToObj(at ->
+            new ClassBox(
+                (int) outputs[at],
+                outputs[at + 1],
+                new BoundingBox(
+                    outputs[at + 2], outputs[at + 3], outputs[at + 4], outputs[at + 5])))
         .toList();
   }
 

@@ -29,7 +29,7 @@ public final class ClassColumns {
 
   /** Removes these columns from a header that has the columns of remarks. */
   public static List<String> before(List<String> header) {
-    return header.get(header.size() - 1).startsWith(PredictedTags.COLUMN_PREFIX)
+    return header.getLast().startsWith(PredictedTags.COLUMN_PREFIX)
         ? header.subList(0, header.size() - 2)
         : header;
   }

@@ -42,11 +42,10 @@ public final class CocoFile {
   public static byte[] of(List<String> classes, Map<Path, Picture> pictures) {
     Path folder =
         commonFolder(pictures.keySet())
-            .orElseThrow(
-                () ->
-                    new TrainyardException(
-                        ErrorCode.INVALID_REQUEST,
-                        "The pictures of a COCO file must be on one drive."));
+            .orElseThrow(() ->
+                new TrainyardException(
+                    ErrorCode.INVALID_REQUEST,
+                    "The pictures of a COCO file must be on one drive."));
     Map<String, Picture> named = new LinkedHashMap<>();
     pictures.forEach((file, one) -> named.put(folder.relativize(absolute(file)).toString(), one));
     return ofNames(classes, named);
@@ -55,27 +54,18 @@ public final class CocoFile {
   public static byte[] ofNames(List<String> classes, Map<String, Picture> pictures) {
     List<Object> images = new ArrayList<>();
     List<Object> annotations = new ArrayList<>();
-    pictures.forEach(
-        (file, picture) -> {
-          int id = images.size() + 1;
-          PictureUse size = picture.size();
-          String name = file.replace(File.separatorChar, '/');
-          images.add(
-              sorted(
-                  Map.of(
-                      "id",
-                      id,
-                      "file_name",
-                      name,
-                      "width",
-                      size.width(),
-                      "height",
-                      size.height())));
-          for (ObjectBox box : picture.boxes()) {
-            annotations.add(
-                annotation(annotations.size() + 1, id, classes.indexOf(box.label()) + 1, box));
-          }
-        });
+    pictures.forEach((file, picture) -> {
+      int id = images.size() + 1;
+      PictureUse size = picture.size();
+      String name = file.replace(File.separatorChar, '/');
+      images.add(
+          sorted(
+              Map.of("id", id, "file_name", name, "width", size.width(), "height", size.height())));
+      for (ObjectBox box : picture.boxes()) {
+        annotations.add(
+            annotation(annotations.size() + 1, id, classes.indexOf(box.label()) + 1, box));
+      }
+    });
     return Json.bytes(
         sorted(
             Map.of(
@@ -83,11 +73,9 @@ public final class CocoFile {
                 "licenses", List.of(),
                 "categories",
                     IntStream.range(0, classes.size())
-                        .mapToObj(
-                            i ->
-                                sorted(
-                                    Map.of(
-                                        "id", i + 1, "name", classes.get(i), "supercategory", "")))
+                        .mapToObj(i ->
+                            sorted(
+                                Map.of("id", i + 1, "name", classes.get(i), "supercategory", "")))
                         .toList(),
                 "images", images,
                 "annotations", annotations)));

@@ -28,10 +28,9 @@ public final class PastedText {
     plain =
         VARIANT
             .matcher(plain)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        Normalizer.normalize(found.group(), Normalizer.Form.NFKC)));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    Normalizer.normalize(found.group(), Normalizer.Form.NFKC)));
     plain = QUOTE_OR_SPACE.matcher(plain).replaceAll(" ");
     plain = LINE_BREAK.matcher(plain).replaceAll("\n");
     return TIMES.matcher(DASH.matcher(plain).replaceAll("-")).replaceAll("x");

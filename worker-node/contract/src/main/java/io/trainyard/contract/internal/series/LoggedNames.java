@@ -42,7 +42,7 @@ public final class LoggedNames {
         words(name).stream()
             .filter(word -> !HELD_OUT.contains(word) && !TRAINING.contains(word))
             .toList();
-    boolean interval = rest.size() > 1 && INTERVALS.contains(rest.get(rest.size() - 1));
+    boolean interval = rest.size() > 1 && INTERVALS.contains(rest.getLast());
     return rest.isEmpty()
         ? name
         : String.join(" ", rest.subList(0, rest.size() - (interval ? 1 : 0)));

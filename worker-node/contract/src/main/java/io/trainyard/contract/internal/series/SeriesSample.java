@@ -61,13 +61,12 @@ public final class SeriesSample {
       step = Math.max(step, point.step());
       point
           .values()
-          .forEach(
-              (name, value) -> {
-                // The master admits no more names, but an imported run can have any.
-                if (curves.size() < ScriptLimits.MAX_NAMES || curves.containsKey(name)) {
-                  curves.computeIfAbsent(name, any -> new ThinnedCurve()).add(point.step(), value);
-                }
-              });
+          .forEach((name, value) -> {
+            // The master admits no more names, but an imported run can have any.
+            if (curves.size() < ScriptLimits.MAX_NAMES || curves.containsKey(name)) {
+              curves.computeIfAbsent(name, any -> new ThinnedCurve()).add(point.step(), value);
+            }
+          });
     }
   }
 

@@ -83,7 +83,7 @@ final class ThinnedCurve {
   }
 
   double last() {
-    return kept.get(kept.size() - 1).value();
+    return kept.getLast().value();
   }
 
   /** Returns at most {@code max} of the logged values; {@code max} is at least 6. */

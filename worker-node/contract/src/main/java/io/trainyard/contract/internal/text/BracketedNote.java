@@ -27,13 +27,12 @@ public final class BracketedNote {
   public static String reword(String text, Function<String, Optional<String>> wording) {
     return CLAUSE
         .matcher(text)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    wording
-                        .apply(sentence(match.group()))
-                        .map(BracketedNote::clause)
-                        .orElse(match.group())));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(
+                wording
+                    .apply(sentence(match.group()))
+                    .map(BracketedNote::clause)
+                    .orElse(match.group())));
   }
 
   private static String clause(String sentence) {

@@ -20,11 +20,10 @@ public record ComputerWorkText(Sentences sentences) {
     return sentences
         .find("computer." + work.failure())
         .or(() -> sentences.find("computer." + work.released(), megabits))
-        .map(
-            why ->
-                percent == 0
-                    ? sentences.get("computer.noHelp", why)
-                    : sentences.get("computer.released", done, why))
+        .map(why ->
+            percent == 0
+                ? sentences.get("computer.noHelp", why)
+                : sentences.get("computer.released", done, why))
         .orElse(done);
   }
 }

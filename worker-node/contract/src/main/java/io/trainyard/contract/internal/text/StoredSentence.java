@@ -28,10 +28,8 @@ public final class StoredSentence {
     String expression =
         ARGUMENT
             .matcher(Pattern.quote(template))
-            .replaceAll(
-                match ->
-                    Matcher.quoteReplacement(
-                        isNumber(match) ? "\\E(\\d{1,18})\\Q" : "\\E(.+?)\\Q"));
+            .replaceAll(match ->
+                Matcher.quoteReplacement(isNumber(match) ? "\\E(\\d{1,18})\\Q" : "\\E(.+?)\\Q"));
     pattern = Pattern.compile(expression, Pattern.DOTALL);
   }
 
@@ -39,9 +37,8 @@ public final class StoredSentence {
   public String fill(Object... values) {
     return ARGUMENT
         .matcher(template)
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(String.valueOf(values[Integer.parseInt(match.group(1))])));
+        .replaceAll(match ->
+            Matcher.quoteReplacement(String.valueOf(values[Integer.parseInt(match.group(1))])));
   }
 
   /** The whole numbers and texts in the order of the sentence; empty if it is another one. */

@@ -209,11 +209,10 @@ public record VerdictSentences(Sentences sentences) {
   public Optional<String> rareFigure(Estimate estimate) {
     return Optional.ofNullable(estimate.current().rare())
         .filter(rare -> isOneOfTwo(rare, estimate))
-        .map(
-            rare ->
-                rare.threshold() == null
-                    ? sentences.get("verdict.figure.rare", Math.round(100 * rare.recall()))
-                    : sentences.get("verdict.figure.missed"))
+        .map(rare ->
+            rare.threshold() == null
+                ? sentences.get("verdict.figure.rare", Math.round(100 * rare.recall()))
+                : sentences.get("verdict.figure.missed"))
         .map(figure -> marked(estimate, figure));
   }
 
@@ -224,11 +223,10 @@ public record VerdictSentences(Sentences sentences) {
     }
     return rareFigure(estimate)
         .or(() -> Optional.ofNullable(estimate.atThreshold()).map(this::score))
-        .map(
-            figure ->
-                estimate.atThreshold() == null
-                    ? "; " + figure
-                    : " " + sentences.get("verdict.inUse", figure))
+        .map(figure ->
+            estimate.atThreshold() == null
+                ? "; " + figure
+                : " " + sentences.get("verdict.inUse", figure))
         .orElse("");
   }
 

@@ -157,7 +157,8 @@ class RunFactsTest {
             """
             Computers: Shares of the work: pc0 25 %, pc1 25 %, pc2 25 %, pc3 25 %.
             pc5, pc6, pc7 and 2 others are not used: more computers would make this run no faster, or less accurate.
-            pc4 does not help: its link has 1.6 Mbit/s.""",
+            pc4 does not help: its link has 1.6 Mbit/s.\
+            """,
             "Bottleneck: Limited now by one slow computer, pc3.");
   }
 
@@ -222,12 +223,11 @@ class RunFactsTest {
   /** Four of ten computers work, and each of the three helpers has saved this many seconds. */
   private static List<ComputerWork> room(double saved) {
     return IntStream.range(0, 10)
-        .mapToObj(
-            i ->
-                i < 4
-                    ? new ComputerWork("pc" + i, 0.25, i == 0 ? null : saved, null, null, null)
-                    : new ComputerWork(
-                        "pc" + i, 0, null, 1.6, i == 4 ? "SLOW_LINK" : "ENOUGH_COMPUTERS", null))
+        .mapToObj(i ->
+            i < 4
+                ? new ComputerWork("pc" + i, 0.25, i == 0 ? null : saved, null, null, null)
+                : new ComputerWork(
+                    "pc" + i, 0, null, 1.6, i == 4 ? "SLOW_LINK" : "ENOUGH_COMPUTERS", null))
         .toList();
   }
 

@@ -72,7 +72,7 @@ public final class BoxFolderReader implements BoxArchives {
     List<String> notes = new ArrayList<>();
     try (UntrustedZipFile zip = UntrustedZipFile.open(file)) {
       var all = BoxStaging.list(zip, withBoxes(zip, scratch).pictures(faults, notes), false);
-      var unused = BoxStaging.measure(all, notes);
+      var _ = BoxStaging.measure(all, notes);
       new BoxStaging.Reading(preparation, size, boxes, faults)
           .readAll(all, (own, item, label) -> to.accept(own.path().whole(), item.pixels(), label));
     }

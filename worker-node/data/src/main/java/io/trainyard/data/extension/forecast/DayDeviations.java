@@ -104,12 +104,11 @@ final class DayDeviations {
   private boolean isPlanned(long time) {
     return IntStream.range(0, series.inputs().size())
         .filter(input -> series.inputs().get(input).length > series.length())
-        .anyMatch(
-            input -> {
-              float before = series.inputAt(input, time - 2L * week);
-              return before == series.inputAt(input, time + 2L * week)
-                  && Math.abs(series.inputAt(input, time) - before) > 0;
-            });
+        .anyMatch(input -> {
+          float before = series.inputAt(input, time - 2L * week);
+          return before == series.inputAt(input, time + 2L * week)
+              && Math.abs(series.inputAt(input, time) - before) > 0;
+        });
   }
 
   /** Returns the factor by which these days multiply the series; empty unless they prove it. */

@@ -157,11 +157,10 @@ public record ForecastColumns(
             .toList();
     return head.columns().stream()
         .filter(column -> !leftOut.contains(column) && !TableHead.isEmpty(column))
-        .filter(
-            column ->
-                !head.header()
-                    || !head.table().layout().unnamed().get(column.index())
-                    || column.use() == ColumnUse.DATE)
+        .filter(column ->
+            !head.header()
+                || !head.table().layout().unnamed().get(column.index())
+                || column.use() == ColumnUse.DATE)
         .toList();
   }
 

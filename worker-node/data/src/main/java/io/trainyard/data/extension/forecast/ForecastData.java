@@ -48,14 +48,12 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
     return forecast.history().stream()
         .limit(SHOWN_SERIES)
         .map(Series::of)
-        .flatMap(
-            series ->
-                LongStream.range(Math.max(series.first(), series.end() - each), series.end())
-                    .filter(time -> !Float.isNaN(series.valueAt(time)))
-                    .mapToObj(
-                        time ->
-                            ItemSample.row(
-                                Words.number(series.valueAt(time), DIGITS), cells(series, time))))
+        .flatMap(series ->
+            LongStream.range(Math.max(series.first(), series.end() - each), series.end())
+                .filter(time -> !Float.isNaN(series.valueAt(time)))
+                .mapToObj(time ->
+                    ItemSample.row(
+                        Words.number(series.valueAt(time), DIGITS), cells(series, time))))
         .toList();
   }
 

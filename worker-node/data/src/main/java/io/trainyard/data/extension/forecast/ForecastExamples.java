@@ -59,10 +59,9 @@ final class ForecastExamples implements IndexedItems {
     SpecialDays.checkHolidays(source, step);
     List<Series> all =
         read.stream()
-            .map(
-                series ->
-                    SpecialDays.of(series.before(cutoff, source, horizon), source, step)
-                        .removedFrom(series))
+            .map(series ->
+                SpecialDays.of(series.before(cutoff, source, horizon), source, step)
+                    .removedFrom(series))
             .toList();
     ForecastExamples examples =
         new ForecastExamples(
@@ -219,10 +218,9 @@ final class ForecastExamples implements IndexedItems {
     Supplier<DoubleStream> numbers =
         () ->
             pasts.stream()
-                .flatMapToDouble(
-                    series ->
-                        LongStream.range(series.first(), series.end())
-                            .mapToDouble(time -> series.inputAt(input, time)))
+                .flatMapToDouble(series ->
+                    LongStream.range(series.first(), series.end())
+                        .mapToDouble(time -> series.inputAt(input, time)))
                 .filter(Double::isFinite);
     double mean = numbers.get().average().orElse(0);
     double variance =

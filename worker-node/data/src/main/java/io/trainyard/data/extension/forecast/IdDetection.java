@@ -66,11 +66,10 @@ final class IdDetection {
     }
     List<IdDetection> samples = RANKS.stream().map(IdDetection::new).toList();
     DataRows.Source all = head.table().rows();
-    all.forEach(
-        row -> {
-          double at = time.applyAsDouble(row);
-          samples.forEach(sample -> sample.offer(at, row, candidates));
-        });
+    all.forEach(row -> {
+      double at = time.applyAsDouble(row);
+      samples.forEach(sample -> sample.offer(at, row, candidates));
+    });
     return samples.stream()
         .map(sample -> chosen(sample.fewest(candidates.size()), candidates))
         .max(Comparator.comparingInt(List::size))

@@ -115,12 +115,11 @@ final class InputColumns {
       }
     }
     return candidates.stream()
-        .map(
-            candidate ->
-                new ForecastSource.Input(
-                    candidate.column().name(),
-                    candidate.word(),
-                    known.contains(candidate.column().name())))
+        .map(candidate ->
+            new ForecastSource.Input(
+                candidate.column().name(),
+                candidate.word(),
+                known.contains(candidate.column().name())))
         .toList();
   }
 }

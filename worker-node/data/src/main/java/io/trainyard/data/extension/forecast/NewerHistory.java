@@ -148,16 +148,12 @@ public record NewerHistory(List<Series> series, List<String> notes) {
         source.idColumns().stream().map(needed).map(TableColumn::index).toList(),
         label(source, table, needed),
         source.inputs().stream()
-            .map(
-                input ->
-                    find(table, input.column())
-                        .map(
-                            index ->
-                                InputColumns.cell(
-                                    columns.column(index),
-                                    input.word(),
-                                    unit(source, input.column())))
-                        .orElse(none))
+            .map(input ->
+                find(table, input.column())
+                    .map(index ->
+                        InputColumns.cell(
+                            columns.column(index), input.word(), unit(source, input.column())))
+                    .orElse(none))
             .toList());
   }
 
@@ -211,12 +207,10 @@ public record NewerHistory(List<Series> series, List<String> notes) {
     List<ForecastSource.Input> inputs = model.source().inputs();
     return IntStream.range(0, inputs.size())
         .filter(i -> inputs.get(i).known())
-        .filter(
-            i ->
-                all.stream()
-                    .anyMatch(
-                        series ->
-                            Float.isNaN(series.inputAt(i, series.end() + model.horizon() - 1))))
+        .filter(i ->
+            all.stream()
+                .anyMatch(
+                    series -> Float.isNaN(series.inputAt(i, series.end() + model.horizon() - 1))))
         .mapToObj(i -> inputs.get(i).column())
         .distinct()
         .toList();

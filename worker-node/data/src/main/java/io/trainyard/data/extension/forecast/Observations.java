@@ -96,13 +96,12 @@ final class Observations {
     known.forEach(id -> all.spellings.put(id, id));
     known.forEach(all::firstSpelling);
     DataRows.Source rows = table.rowsAnd((line, cells) -> all.skipped++);
-    rows.forEach(
-        row -> {
-          all.add(row, layout);
-          if (all.ids.size() > MAX_SERIES) {
-            throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
-          }
-        });
+    rows.forEach(row -> {
+      all.add(row, layout);
+      if (all.ids.size() > MAX_SERIES) {
+        throw DatasetErrors.invalidFile(ReasonCode.FORECAST_TOO_LARGE, mostRows, MAX_SERIES);
+      }
+    });
     return all;
   }
 

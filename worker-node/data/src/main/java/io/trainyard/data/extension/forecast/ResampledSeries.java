@@ -37,9 +37,8 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
     boolean overwrites = known.predatesReadings() && reading.missing() == Missing.ZERO;
     List<Series> all =
         grid.series(reading.gathered() ? reading.combine() : Combine.MEAN).stream()
-            .map(
-                series ->
-                    known.before(series.withZeros(time -> overwrites, series.end()).from(start)))
+            .map(series ->
+                known.before(series.withZeros(time -> overwrites, series.end()).from(start)))
             .toList();
     boolean unfinished = times.getCount() > 0 && partial.isUnfinished(times.getMax());
     long end = unfinished ? step.indexOf(times.getMax()) : Long.MAX_VALUE;
@@ -90,11 +89,10 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
                 .negate()
                 .and(time -> reading.missing() == Missing.ZERO && time >= start);
     return all.stream()
-        .map(
-            series ->
-                series.hasValue()
-                    ? series.withZeros(zeros.apply(series), ends.applyAsLong(series))
-                    : series)
+        .map(series ->
+            series.hasValue()
+                ? series.withZeros(zeros.apply(series), ends.applyAsLong(series))
+                : series)
         .toList();
   }
 
@@ -105,11 +103,9 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
     grid.rows().valueTimes().max().stream()
         .filter(latest -> new PartialPeriods(grid.step(), reading).mayBeUnfinished(series, latest))
         .mapToObj(latest -> grid.step().text(grid.step().indexOf(latest)))
-        .forEach(
-            last ->
-                all.add(
-                    DataWarning.of(
-                        ImportNote.FORECAST_DROP, Map.of("keepPartial", "false"), last)));
+        .forEach(last ->
+            all.add(
+                DataWarning.of(ImportNote.FORECAST_DROP, Map.of("keepPartial", "false"), last)));
     if (reading.unfinished() != null) {
       all.add(
           DataWarning.of(

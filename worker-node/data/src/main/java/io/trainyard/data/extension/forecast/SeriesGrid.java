@@ -128,13 +128,9 @@ final class SeriesGrid {
             .toList();
     List<List<String>> ids = rows.ids();
     return IntStream.range(0, values.length)
-        .mapToObj(
-            i ->
-                new Series(
-                    ids.get(i),
-                    first[i],
-                    values[i],
-                    inputs.stream().map(input -> input[i]).toList()))
+        .mapToObj(i ->
+            new Series(
+                ids.get(i), first[i], values[i], inputs.stream().map(input -> input[i]).toList()))
         .toList();
   }
 

@@ -76,11 +76,10 @@ final class SeriesPreviews {
     if (reading.closed() != null
         && model.history().stream()
             .limit(SEARCHED_SERIES)
-            .anyMatch(
-                series ->
-                    !reading
-                        .closed()
-                        .containsAll(ClosedTimes.find(List.of(Series.of(series)), model.step())))) {
+            .anyMatch(series ->
+                !reading
+                    .closed()
+                    .containsAll(ClosedTimes.find(List.of(Series.of(series)), model.step())))) {
       all.add(new CodedReason("SOME_CLOSED", List.of()));
     }
     if (reading.missing() == Missing.ZERO && !reading.gathered()) {
@@ -98,11 +97,10 @@ final class SeriesPreviews {
     IntStream.range(0, ClosedTimes.week(step))
         .filter(at -> !closed.contains(at))
         .mapToObj(at -> step.timeAt(at).orElseThrow())
-        .forEach(
-            time -> {
-              days.remove(time.getDayOfWeek().getValue());
-              open.add(time.toLocalTime());
-            });
+        .forEach(time -> {
+          days.remove(time.getDayOfWeek().getValue());
+          open.add(time.toLocalTime());
+        });
     if (!days.isEmpty()) {
       all.add(new CodedReason("CLOSED_DAYS", List.copyOf(days)));
     }

@@ -156,13 +156,12 @@ public final class SpecialDays {
       Function<LocalDate, @Nullable Object> key,
       Map<Object, List<Day>> alike) {
     Map<Object, Double> factors = new HashMap<>();
-    alike.forEach(
-        (of, days) -> {
-          // The members learn what a column such as "holiday" does, and it must not count twice.
-          boolean planned = Shares.isMost(days.stream().filter(Day::planned).count(), days.size());
-          past.factor(days, proof)
-              .ifPresent(factor -> factors.put(of, planned && factor > SHUT ? 1 : factor));
-        });
+    alike.forEach((of, days) -> {
+      // The members learn what a column such as "holiday" does, and it must not count twice.
+      boolean planned = Shares.isMost(days.stream().filter(Day::planned).count(), days.size());
+      past.factor(days, proof)
+          .ifPresent(factor -> factors.put(of, planned && factor > SHUT ? 1 : factor));
+    });
     if (!factors.isEmpty()) {
       rules.add(new Rule(key, factors));
     }

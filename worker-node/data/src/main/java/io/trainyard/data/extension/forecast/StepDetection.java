@@ -147,13 +147,10 @@ record StepDetection(List<double[]> times) {
   /** Returns the distances that are not 0, sorted. */
   private long[] distances(Unit unit) {
     return times.stream()
-        .flatMapToLong(
-            ofSeries ->
-                IntStream.range(1, ofSeries.length)
-                    .mapToLong(
-                        i ->
-                            TimeStep.unitsOf(unit, ofSeries[i])
-                                - TimeStep.unitsOf(unit, ofSeries[i - 1])))
+        .flatMapToLong(ofSeries ->
+            IntStream.range(1, ofSeries.length)
+                .mapToLong(i ->
+                    TimeStep.unitsOf(unit, ofSeries[i]) - TimeStep.unitsOf(unit, ofSeries[i - 1])))
         .filter(distance -> distance > 0)
         .sorted()
         .toArray();

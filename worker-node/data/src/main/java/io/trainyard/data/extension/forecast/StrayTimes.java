@@ -80,7 +80,7 @@ final class StrayTimes {
     Predicate<Group> real = group -> group.equals(main) || !isSlip(group, main, gap);
     List<Group> kept = groups.stream().filter(real).toList();
     double first = kept.get(0).first();
-    double last = kept.get(kept.size() - 1).last();
+    double last = kept.getLast().last();
     return time -> 2 * main.rows() > sorted.length && (time < first || time > last);
   }
 

@@ -18,13 +18,12 @@ final class ClipFiles {
 
   static Predicate<ArchivePath> in(UntrustedZipFile zip) throws IOException {
     Set<ArchivePath> videos = new HashSet<>();
-    zip.forEach(
-        (path, entry) -> {
-          if (SoundNames.matches(path.file())
-              && !SoundNames.isClip(path.file(), () -> zip.open(entry))) {
-            videos.add(path);
-          }
-        });
+    zip.forEach((path, entry) -> {
+      if (SoundNames.matches(path.file())
+          && !SoundNames.isClip(path.file(), () -> zip.open(entry))) {
+        videos.add(path);
+      }
+    });
     return path -> SoundNames.matches(path.file()) && !videos.contains(path);
   }
 

@@ -64,13 +64,12 @@ final class ClipGroups {
         IntStream.range(0, pieces.length)
             .filter(i -> pieces[i] > 1 && isApart(clips.get(i)))
             .limit(1)
-            .mapToObj(
-                i ->
-                    DataWarning.of(
-                        ImportNote.PIECES_APART,
-                        Map.of(),
-                        Speakers.MIN_GROUPS,
-                        clips.get(i).path().toString()));
+            .mapToObj(i ->
+                DataWarning.of(
+                    ImportNote.PIECES_APART,
+                    Map.of(),
+                    Speakers.MIN_GROUPS,
+                    clips.get(i).path().toString()));
     return Stream.concat(hasSpeakers() ? Stream.of(speakerWarning()) : Stream.empty(), apart)
         .toList();
   }

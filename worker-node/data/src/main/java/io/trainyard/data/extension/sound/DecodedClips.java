@@ -122,9 +122,8 @@ final class DecodedClips implements Closeable {
       files
           .notes()
           .addAll(
-              archive.forEach(
-                  (path, place, entry) ->
-                      all.add(new Decoding(path, place, () -> archive.zip().open(entry)))));
+              archive.forEach((path, place, entry) ->
+                  all.add(new Decoding(path, place, () -> archive.zip().open(entry)))));
       List<Decoding> added = all.subList(first, all.size());
       ComputeThreads.shared().mapUntilInterrupted(added, MAX_THREADS, Decoding::run);
     }
@@ -132,15 +131,14 @@ final class DecodedClips implements Closeable {
 
   List<Clip> clips() {
     return readable.stream()
-        .map(
-            clip ->
-                new Clip(
-                    clip.path,
-                    clip.place.split(),
-                    clip.place.className().orElseThrow(),
-                    clip.place.group(),
-                    clip.samples,
-                    clip.peak))
+        .map(clip ->
+            new Clip(
+                clip.path,
+                clip.place.split(),
+                clip.place.className().orElseThrow(),
+                clip.place.group(),
+                clip.samples,
+                clip.peak))
         .toList();
   }
 

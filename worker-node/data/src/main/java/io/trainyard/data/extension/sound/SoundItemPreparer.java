@@ -109,12 +109,9 @@ final class SoundItemPreparer implements ItemPreparer {
   private Loudest loudest(Item item) {
     Window[] loudest = {new Window(0, new float[0], true)};
     WindowStream windows =
-        new WindowStream(
-            window ->
-                loudest[0] =
-                    window.from() == 0 || window.energy() > loudest[0].energy()
-                        ? window
-                        : loudest[0]);
+        new WindowStream(window ->
+            loudest[0] =
+                window.from() == 0 || window.energy() > loudest[0].energy() ? window : loudest[0]);
     List<String> own = new ArrayList<>();
     try {
       if (item instanceof Item.Picture file) {
@@ -208,14 +205,13 @@ final class SoundItemPreparer implements ItemPreparer {
       String file, UnaryOperator<List<String>> row, IOSupplier<InputStream> source, ItemSink sink)
       throws IOException {
     WindowStream windows =
-        new WindowStream(
-            window -> {
-              count(window);
-              String from = seconds(window.from());
-              String to = seconds(window.to());
-              String name = window.whole() ? file : file + ", " + from + " to " + to + " s";
-              sink.add(name, row.apply(List.of(file, from, to)), () -> item(window, List.of()));
-            });
+        new WindowStream(window -> {
+          count(window);
+          String from = seconds(window.from());
+          String to = seconds(window.to());
+          String name = window.whole() ? file : file + ", " + from + " to " + to + " s";
+          sink.add(name, row.apply(List.of(file, from, to)), () -> item(window, List.of()));
+        });
     try {
       if (!SoundFile.read(source, sound.samples(), windows) && notes.size() < MAX_NOTES) {
         notes.add(Words.printable(file) + ": " + ImportNote.CLIP_CUT_OFF.sentence());

@@ -49,14 +49,11 @@ record Speakers(List<Clip> clips, boolean classes) {
             clip ->
                 clip.path().file().substring(0, Math.max(0, clip.path().file().indexOf(NO_HASH))),
             false)
-        .or(
-            () ->
-                paths
-                    .named(clip -> SEGMENT.matcher(clip.path().file()).replaceFirst(""), false)
-                    .filter(
-                        any ->
-                            clips.stream()
-                                .anyMatch(clip -> SEGMENT.matcher(clip.path().file()).find())))
+        .or(() ->
+            paths
+                .named(clip -> SEGMENT.matcher(clip.path().file()).replaceFirst(""), false)
+                .filter(any ->
+                    clips.stream().anyMatch(clip -> SEGMENT.matcher(clip.path().file()).find())))
         .or(() -> paths.named(Speakers::folder, false))
         .or(paths::inNames);
   }

@@ -75,11 +75,10 @@ public final class MirrorSymmetry {
   /** Returns the first two classes of which one looks like the other in a mirror. */
   public Optional<List<Integer>> mirroredClasses() {
     return classes.entrySet().stream()
-        .flatMap(
-            one ->
-                classes.entrySet().stream()
-                    .filter(other -> other.getValue().isOppositeOf(one.getValue()))
-                    .map(other -> List.of(one.getKey(), other.getKey())))
+        .flatMap(one ->
+            classes.entrySet().stream()
+                .filter(other -> other.getValue().isOppositeOf(one.getValue()))
+                .map(other -> List.of(one.getKey(), other.getKey())))
         .findFirst();
   }
 

@@ -112,9 +112,8 @@ public final class ExifOrientation {
           WebpChunk.in(file).stream()
               .filter(chunk -> chunk.name().equals("EXIF"))
               .findFirst()
-              .map(
-                  chunk ->
-                      chunk.start() + (bytes.getInt(chunk.start()) == EXIF ? PREFIX_BYTES : 0));
+              .map(chunk ->
+                  chunk.start() + (bytes.getInt(chunk.start()) == EXIF ? PREFIX_BYTES : 0));
       case PNG -> exifStartInPng(bytes);
       case TIFF -> Optional.of(0);
       case GIF, BMP -> Optional.empty();

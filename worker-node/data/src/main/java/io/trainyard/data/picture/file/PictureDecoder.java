@@ -126,12 +126,11 @@ public final class PictureDecoder {
     // Java's decoder fills the missing part of a JPEG with grey, and only warns about it.
     AtomicBoolean cutOff = new AtomicBoolean();
     try (ImageInputStream in = new PictureInput(format, file)) {
-      reader.addIIOReadWarningListener(
-          (source, warning) -> {
-            if (warning.contains("premature end of data segment")) {
-              cutOff.set(true);
-            }
-          });
+      reader.addIIOReadWarningListener((source, warning) -> {
+        if (warning.contains("premature end of data segment")) {
+          cutOff.set(true);
+        }
+      });
       reader.setInput(in, true, true);
       Header header = new Header(reader.getHeight(0), reader.getWidth(0));
       PictureLimits.checkSize(format, file, header.columns(), header.rows());
@@ -155,11 +154,10 @@ public final class PictureDecoder {
       throw new UnreadablePictureException(ImportNote.FAULT_EMPTY);
     }
     return PictureFormat.of(file)
-        .orElseThrow(
-            () ->
-                ForeignFormat.of(file)
-                    .map(other -> new UnreadablePictureException(other.words()))
-                    .orElseGet(() -> new UnreadablePictureException(ImportNote.FAULT_NO_PICTURE)));
+        .orElseThrow(() ->
+            ForeignFormat.of(file)
+                .map(other -> new UnreadablePictureException(other.words()))
+                .orElseGet(() -> new UnreadablePictureException(ImportNote.FAULT_NO_PICTURE)));
   }
 
   private static int step(Header header, Fit fit) {

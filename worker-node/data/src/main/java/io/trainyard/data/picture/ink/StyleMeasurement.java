@@ -119,16 +119,15 @@ public final class StyleMeasurement {
     values.accept(Property.ROUGHNESS, look.roughness());
     values.accept(Property.CONTRAST, look.contrast(paper.light()));
     look.figure(paper.light())
-        .ifPresent(
-            figure -> {
-              values.accept(Property.SIZE, figure.size());
-              values.accept(Property.MASS_X, figure.massX());
-              values.accept(Property.MASS_Y, figure.massY());
-              values.accept(Property.BOX_X, figure.boxX());
-              values.accept(Property.BOX_Y, figure.boxY());
-              values.accept(Property.STROKE, figure.stroke());
-              values.accept(Property.STROKE_BY_SIZE, figure.stroke() / figure.size());
-            });
+        .ifPresent(figure -> {
+          values.accept(Property.SIZE, figure.size());
+          values.accept(Property.MASS_X, figure.massX());
+          values.accept(Property.MASS_Y, figure.massY());
+          values.accept(Property.BOX_X, figure.boxX());
+          values.accept(Property.BOX_Y, figure.boxY());
+          values.accept(Property.STROKE, figure.stroke());
+          values.accept(Property.STROKE_BY_SIZE, figure.stroke() / figure.size());
+        });
   }
 
   private PictureStyle style(boolean resized) {

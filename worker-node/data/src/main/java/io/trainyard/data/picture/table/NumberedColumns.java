@@ -46,10 +46,8 @@ public record NumberedColumns(List<Integer> positions, String prefix, int rows) 
     Stream<NumberedColumns> counted =
         families.entrySet().stream()
             .filter(family -> countsUp(family.getValue()))
-            .map(
-                family ->
-                    new NumberedColumns(
-                        List.copyOf(family.getValue().values()), family.getKey(), 0));
+            .map(family ->
+                new NumberedColumns(List.copyOf(family.getValue().values()), family.getKey(), 0));
     return Stream.concat(ofGrid(grid).stream(), counted)
         .filter(family -> family.size() >= PixelCells.MIN_PIXELS)
         .max(Comparator.comparingInt(NumberedColumns::size));

@@ -163,7 +163,7 @@ public record PixelCells(List<Integer> positions, int rows, int columns, Clue cl
 
   public String describe(List<String> names) {
     String first = names.get(positions.get(0));
-    return isOneCell() ? first : first + " ... " + names.get(positions.get(positions.size() - 1));
+    return isOneCell() ? first : first + " ... " + names.get(positions.getLast());
   }
 
   /**

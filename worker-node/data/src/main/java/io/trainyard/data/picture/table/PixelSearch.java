@@ -71,14 +71,13 @@ public record PixelSearch(List<String> names, DataRows.Source rows) {
   /** The first column, unless the last is more like a label. Rows may be sorted, so all count. */
   private int labelAtEnd(List<Integer> positions) throws IOException {
     int first = positions.get(0);
-    int last = positions.get(positions.size() - 1);
+    int last = positions.getLast();
     Map<String, Long> ofFirst = new HashMap<>();
     Map<String, Long> ofLast = new HashMap<>();
-    rows.forEach(
-        row -> {
-          count(row.cell(first).toString(), ofFirst);
-          count(row.cell(last).toString(), ofLast);
-        });
+    rows.forEach(row -> {
+      count(row.cell(first).toString(), ofFirst);
+      count(row.cell(last).toString(), ofLast);
+    });
     boolean lastIsLabel =
         varies(ofLast)
             ? !varies(ofFirst) || (ofLast.size() < ofFirst.size() && hasOnlyPixels(ofFirst))

@@ -86,23 +86,22 @@ public final class RowLabels {
     int label = test ? labelIn(table) : column.index();
     table
         .rowsReportingTo(faults)
-        .forEach(
-            row -> {
-              String name = labels.name(row.cell(label));
-              if (name == null) {
-                unlabelled++;
-              } else if (labels.isValid(name)) {
-                String value =
-                    labels.isNumber() ? Double.toString(labels.value(row.cell(label))) : name;
-                SplitAndClass place =
-                    SplitAndClass.of(test ? Split.TEST : splitOf(row), Optional.of(value));
-                visitor.visit(row, place, new ItemOrigin(file, row.line(), List.of()));
-              } else {
-                faults.add(
-                    DatasetFault.ofLine(
-                        file, row.line(), column.name(), ImportNote.FAULT_CLASS_NAME.sentence()));
-              }
-            });
+        .forEach(row -> {
+          String name = labels.name(row.cell(label));
+          if (name == null) {
+            unlabelled++;
+          } else if (labels.isValid(name)) {
+            String value =
+                labels.isNumber() ? Double.toString(labels.value(row.cell(label))) : name;
+            SplitAndClass place =
+                SplitAndClass.of(test ? Split.TEST : splitOf(row), Optional.of(value));
+            visitor.visit(row, place, new ItemOrigin(file, row.line(), List.of()));
+          } else {
+            faults.add(
+                DatasetFault.ofLine(
+                    file, row.line(), column.name(), ImportNote.FAULT_CLASS_NAME.sentence()));
+          }
+        });
   }
 
   private int labelIn(ProfiledTable test) {
@@ -130,11 +129,10 @@ public final class RowLabels {
   /** Says where the splits come from, unless they are drawn. */
   public Optional<DataWarning> splitNote() {
     Map<String, String> random = Map.of("split", SplitKind.RANDOM.word());
-    return split.map(
-        found ->
-            found.name().equals(ParquetParts.SPLIT_COLUMN)
-                ? DataWarning.of(ImportNote.SPLITS_FROM_FILES, random)
-                : DataWarning.of(ImportNote.SPLITS_FROM_COLUMN, random, found.name()));
+    return split.map(found ->
+        found.name().equals(ParquetParts.SPLIT_COLUMN)
+            ? DataWarning.of(ImportNote.SPLITS_FROM_FILES, random)
+            : DataWarning.of(ImportNote.SPLITS_FROM_COLUMN, random, found.name()));
   }
 
   /** Returns notes about the rows and columns that were left out so far. */

@@ -29,11 +29,10 @@ public record TrainedPixels(@Nullable PictureColumns trained, int itemPixels) {
   public Optional<PixelCells> among(List<String> names, Optional<PixelCells> found) {
     Optional<PixelCells> learned = learned(names);
     Optional<PixelCells> fitting =
-        found.filter(
-            cells ->
-                cells.size() == itemPixels
-                    || cells.clue() == PixelCells.Clue.PIXELS
-                    || hasLearnedSize(cells));
+        found.filter(cells ->
+            cells.size() == itemPixels
+                || cells.clue() == PixelCells.Clue.PIXELS
+                || hasLearnedSize(cells));
     return learned
         .filter(cells -> !cells.positions().contains(-1) && (!cells.isOneCell() || found.isEmpty()))
         .or(() -> fitting)

@@ -194,9 +194,7 @@ public final class SensorArchive implements Closeable {
     private static String name(ArchivePath recording) {
       String name = recording.file().replaceFirst("(?i)\\.zip$", "").strip();
       List<String> folders = recording.folders();
-      return name.matches("\\(\\d+\\)") && !folders.isEmpty()
-          ? folders.get(folders.size() - 1)
-          : name;
+      return name.matches("\\(\\d+\\)") && !folders.isEmpty() ? folders.getLast() : name;
     }
 
     private static String stem(ArchivePath recording) {

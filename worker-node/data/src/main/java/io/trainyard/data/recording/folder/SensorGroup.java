@@ -45,11 +45,10 @@ record SensorGroup(
     Map<String, Map<String, ArchivePath>> byName = new TreeMap<>();
     for (ArchivePath file : files.stream().filter(known.negate()).toList()) {
       SensorNames.parts(file)
-          .ifPresent(
-              parts ->
-                  byName
-                      .computeIfAbsent(parts.recording(), name -> new TreeMap<>())
-                      .putIfAbsent(parts.sensor(), file));
+          .ifPresent(parts ->
+              byName
+                  .computeIfAbsent(parts.recording(), name -> new TreeMap<>())
+                  .putIfAbsent(parts.sensor(), file));
     }
     // Beside Gyroscope.csv, a single "Acceleration with g.csv" is one more sensor.
     if (files.stream().anyMatch(named)) {
@@ -57,14 +56,13 @@ record SensorGroup(
     }
     boolean alone = byName.size() == 1 && files.stream().noneMatch(named);
     List<SensorGroup> groups = new ArrayList<>();
-    byName.forEach(
-        (name, sensors) ->
-            groups.add(
-                new SensorGroup(
-                    alone ? pathOf(folder) : new ArchivePath(folder, name),
-                    sensors,
-                    List.of(),
-                    sensors.size())));
+    byName.forEach((name, sensors) ->
+        groups.add(
+            new SensorGroup(
+                alone ? pathOf(folder) : new ArchivePath(folder, name),
+                sensors,
+                List.of(),
+                sensors.size())));
     Set<ArchivePath> taken =
         byName.values().stream()
             .flatMap(sensors -> sensors.values().stream())

@@ -103,16 +103,15 @@ public final class TableArchive implements Closeable {
   }
 
   private boolean list(boolean apart) throws IOException {
-    zip.forEach(
-        (path, entry) -> {
-          pictures |= path.hasEnding() && path.isPicture();
-          if (isTable(path)) {
-            tables.add(new Entry(path, entry));
-          } else {
-            others.add(path);
-            clips += SoundNames.matches(path.file()) ? 1 : 0;
-          }
-        });
+    zip.forEach((path, entry) -> {
+      pictures |= path.hasEnding() && path.isPicture();
+      if (isTable(path)) {
+        tables.add(new Entry(path, entry));
+      } else {
+        others.add(path);
+        clips += SoundNames.matches(path.file()) ? 1 : 0;
+      }
+    });
     tables.sort(Comparator.comparing(table -> table.path().whole()));
     return tables.size() > 1 && (apart || !PartPath.areOneTable(tables.stream().map(Entry::path)));
   }
@@ -160,11 +159,10 @@ public final class TableArchive implements Closeable {
     }
     tables.forEach(table -> layout.add(table.path()));
     layout.interpret();
-    keep(
-        table ->
-            layout.hasClasses()
-                ? layout.find(table.path()).className().isPresent()
-                : !table.path().file().toLowerCase(Locale.ROOT).startsWith("readme"));
+    keep(table ->
+        layout.hasClasses()
+            ? layout.find(table.path()).className().isPresent()
+            : !table.path().file().toLowerCase(Locale.ROOT).startsWith("readme"));
     return this;
   }
 

@@ -68,9 +68,8 @@ public record Unit(String sign, boolean certain) {
               "‰=1 %=10",
               "°F=1 °C=1.8")
           .map(sizes -> Stream.of(sizes.split(" ")).map(size -> size.split("=")))
-          .map(
-              sizes ->
-                  sizes.collect(Collectors.toMap(size -> size[0], size -> Double.valueOf(size[1]))))
+          .map(sizes ->
+              sizes.collect(Collectors.toMap(size -> size[0], size -> Double.valueOf(size[1]))))
           .toList();
 
   private static final double FREEZING_FAHRENHEIT = 32;

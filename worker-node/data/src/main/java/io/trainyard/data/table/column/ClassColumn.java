@@ -83,11 +83,10 @@ final class ClassColumn {
     List<TableColumn> numbers =
         informative.stream().filter(c -> c.use() == ColumnUse.NUMBER).toList();
     return namedNumber()
-        .orElseThrow(
-            () ->
-                DatasetErrors.unclearLabel(
-                    "Which column has the number to predict? Name it with the option label (--label).",
-                    numbers.stream().map(this::reference).toList()));
+        .orElseThrow(() ->
+            DatasetErrors.unclearLabel(
+                "Which column has the number to predict? Name it with the option label (--label).",
+                numbers.stream().map(this::reference).toList()));
   }
 
   /** The only column of numbers with a name such as target. */
@@ -122,7 +121,7 @@ final class ClassColumn {
     if (informative.isEmpty()) {
       return guess;
     }
-    TableColumn last = informative.get(informative.size() - 1);
+    TableColumn last = informative.getLast();
     for (TableColumn end : List.of(last, informative.get(0))) {
       if (!end.equals(guess) && NumberLabelDetection.isNamedQuantity(end)) {
         throw question(last, guess, end);
@@ -171,10 +170,10 @@ final class ClassColumn {
   private TableColumn findByPosition() {
     List<TableColumn> words = candidates.stream().filter(c -> c.use() != ColumnUse.NUMBER).toList();
     if (informative.isEmpty()) {
-      throw question(columns.get(columns.size() - 1));
+      throw question(columns.getLast());
     }
     TableColumn first = informative.get(0);
-    TableColumn last = informative.get(informative.size() - 1);
+    TableColumn last = informative.getLast();
     boolean lastFits = candidates.contains(last) && (words.isEmpty() || words.contains(last));
     boolean firstFits = candidates.contains(first) && (words.isEmpty() || words.contains(first));
     if (lastFits && !firstFits) {
@@ -199,10 +198,9 @@ final class ClassColumn {
 
   private boolean hasFewestValues(TableColumn column) {
     return candidates.stream()
-        .allMatch(
-            other ->
-                other.equals(column)
-                    || column.profile().texts().size() < other.profile().texts().size());
+        .allMatch(other ->
+            other.equals(column)
+                || column.profile().texts().size() < other.profile().texts().size());
   }
 
   /** Proposes the guess, unless its many values are each in too few rows to be classes. */
@@ -214,7 +212,7 @@ final class ClassColumn {
   }
 
   private TrainyardException question(TableColumn last) {
-    TableColumn end = columns.get(columns.size() - 1);
+    TableColumn end = columns.getLast();
     Optional<TableColumn> empty =
         columns.stream().filter(ClassColumn::hasClassName).filter(ClassColumn::isEmpty).findFirst();
     if (empty.isPresent() || (candidates.isEmpty() && isEmpty(end))) {
@@ -270,12 +268,11 @@ final class ClassColumn {
   private List<TableColumn> offered(TableColumn last) {
     List<TableColumn> all =
         informative.stream()
-            .filter(
-                column ->
-                    candidates.contains(column)
-                        || NumberLabelDetection.isNamedQuantity(column)
-                        || (column.use() == ColumnUse.NUMBER
-                            && (candidates.isEmpty() || column.equals(last))))
+            .filter(column ->
+                candidates.contains(column)
+                    || NumberLabelDetection.isNamedQuantity(column)
+                    || (column.use() == ColumnUse.NUMBER
+                        && (candidates.isEmpty() || column.equals(last))))
             .toList();
     return all.size() <= MAX_CANDIDATES_NAMED
         ? all

@@ -228,13 +228,12 @@ public final class ColumnDetection {
   private List<TableColumn> withIds(List<TableColumn> columns) {
     List<TableColumn> restored =
         columns.stream()
-            .map(
-                column ->
-                    askedUses.containsKey(column.index())
-                            || isNamedId(column)
-                            || LabelStudioColumns.isOwn(column.name(), layout.names())
-                        ? column
-                        : column.restored())
+            .map(column ->
+                askedUses.containsKey(column.index())
+                        || isNamedId(column)
+                        || LabelStudioColumns.isOwn(column.name(), layout.names())
+                    ? column
+                    : column.restored())
             .toList();
     if (restored.stream().noneMatch(TableColumn::isInput)) {
       throw DatasetErrors.invalidFile(
@@ -252,11 +251,8 @@ public final class ColumnDetection {
 
   private static String textHint(List<TableColumn> columns) {
     return columns.stream()
-            .anyMatch(
-                column ->
-                    column.reason() != null
-                        && column.syntax() == null
-                        && column.profile().values() > 0)
+            .anyMatch(column ->
+                column.reason() != null && column.syntax() == null && column.profile().values() > 0)
         ? " To learn from a column as text, name it in the option textColumns (--column NAME=text)."
         : "";
   }
@@ -293,10 +289,8 @@ public final class ColumnDetection {
       List<TableColumn> columns, List<TableColumn> informative) {
     List<TableColumn> texts =
         columns.stream()
-            .filter(
-                column ->
-                    judge(column).text()
-                        || isTextAlone(judge(column), judge(column).isInput() ? 1 : 0))
+            .filter(column ->
+                judge(column).text() || isTextAlone(judge(column), judge(column).isInput() ? 1 : 0))
             .toList();
     List<TableColumn> others =
         informative.stream().filter(column -> !texts.contains(column)).toList();

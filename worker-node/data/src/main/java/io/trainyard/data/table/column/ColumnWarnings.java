@@ -110,10 +110,9 @@ public final class ColumnWarnings {
         && readings.evidence() == 0
         && readings.isAmbiguous()) {
       findAmbiguous(syntax)
-          .map(
-              text ->
-                  ImportNote.READ_AS.sentence(
-                      column.name(), text, ValueText.of(CellParser.of(syntax).parse(text), syntax)))
+          .map(text ->
+              ImportNote.READ_AS.sentence(
+                  column.name(), text, ValueText.of(CellParser.of(syntax).parse(text), syntax)))
           .ifPresent(sentences::add);
     }
   }
@@ -140,26 +139,22 @@ public final class ColumnWarnings {
       profile.someTexts().stream()
           .filter(text -> Math.abs(converted.parse(text) - written.parse(text)) > 0)
           .limit(1)
-          .forEach(
-              text ->
-                  sentences.add(
-                      ImportNote.READ_AS.sentence(
-                          column.name(),
-                          text,
-                          Words.number(converted.parse(text), 4) + " " + column.unit().sign())));
+          .forEach(text ->
+              sentences.add(
+                  ImportNote.READ_AS.sentence(
+                      column.name(),
+                      text,
+                      Words.number(converted.parse(text), 4) + " " + column.unit().sign())));
     }
   }
 
   private void addGaps() {
     column
         .gapNumbers()
-        .forEach(
-            number ->
-                sentences.add(
-                    ImportNote.GAP_NUMBER.sentence(
-                        column.name(),
-                        ValueText.of(number, null),
-                        column.range().countOf(number))));
+        .forEach(number ->
+            sentences.add(
+                ImportNote.GAP_NUMBER.sentence(
+                    column.name(), ValueText.of(number, null), column.range().countOf(number))));
     NumericColumnFormat syntax = column.syntax();
     if (syntax != null && syntax != NumericColumnFormat.YES_NO) {
       CellParser parser = Dashes.asZero(column.zeros(), CellParser.of(syntax));

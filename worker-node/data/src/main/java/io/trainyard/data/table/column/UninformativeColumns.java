@@ -124,7 +124,7 @@ final class UninformativeColumns {
     List<String> words = words(name);
     return words.isEmpty()
         ? name.strip().matches("[#№]")
-        : (NAMES.contains(words.get(words.size() - 1)) || words.get(0).equals("id"));
+        : (NAMES.contains(words.getLast()) || words.get(0).equals("id"));
   }
 
   /** The words of a column's name in lower case, such as passenger and id. */

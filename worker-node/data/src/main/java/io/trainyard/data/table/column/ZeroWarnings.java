@@ -28,10 +28,9 @@ public final class ZeroWarnings {
   /** Returns the warnings without naming the option, which a prediction does not have. */
   public static List<String> ofNewRows(List<TableColumn> columns) {
     return withGuess(columns)
-        .map(
-            column ->
-                ImportNote.CELL_DASH_AS_ZERO.sentence(
-                    column.name(), Words.printable(column.profile().dashes().example())))
+        .map(column ->
+            ImportNote.CELL_DASH_AS_ZERO.sentence(
+                column.name(), Words.printable(column.profile().dashes().example())))
         .toList();
   }
 

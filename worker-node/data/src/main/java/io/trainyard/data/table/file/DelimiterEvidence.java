@@ -46,10 +46,9 @@ record DelimiterEvidence(List<String> names, HeaderRule header) {
     return others.stream()
         .filter(other -> other.fitting().size() >= HALF * guessed.fitting().size())
         .filter(other -> other.shareWithin(other) >= HALF)
-        .filter(
-            other ->
-                other.count(names) > named
-                    || (other.count(names) == named && fitsBetter(other, guessed, head)))
+        .filter(other ->
+            other.count(names) > named
+                || (other.count(names) == named && fitsBetter(other, guessed, head)))
         .max(
             Comparator.comparingLong((TrialSplit other) -> other.count(names))
                 .thenComparingDouble(other -> other.shareWithin(other)))

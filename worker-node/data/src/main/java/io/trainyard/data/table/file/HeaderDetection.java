@@ -44,12 +44,11 @@ final class HeaderDetection {
   private static boolean namesYears(List<String> first, List<List<String>> others) {
     return first.stream().filter(HeaderDetection::isYear).distinct().count() > 1
         && IntStream.range(0, first.size())
-            .allMatch(
-                column ->
-                    isYear(first.get(column))
-                        ? 2 * others.stream().filter(row -> isYear(row.get(column))).count()
-                            < others.size()
-                        : vote(first.get(column), column, others) >= 0);
+            .allMatch(column ->
+                isYear(first.get(column))
+                    ? 2 * others.stream().filter(row -> isYear(row.get(column))).count()
+                        < others.size()
+                    : vote(first.get(column), column, others) >= 0);
   }
 
   private static boolean isYear(String cell) {

@@ -166,9 +166,8 @@ public final class LayoutDetection {
   /** A column that belongs to no group has its name in the line above. */
   private List<String> withNamesAbove(int header) {
     return IntStream.range(0, width)
-        .mapToObj(
-            column ->
-                rows.get(rows.get(header).get(column).isEmpty() ? header - 1 : header).get(column))
+        .mapToObj(column ->
+            rows.get(rows.get(header).get(column).isEmpty() ? header - 1 : header).get(column))
         .toList();
   }
 

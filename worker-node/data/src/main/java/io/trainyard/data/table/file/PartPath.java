@@ -56,7 +56,7 @@ public record PartPath(ArchivePath path) {
   private boolean hasNameOfPart() {
     List<String> folders = path.folders();
     return WRITERS_NAME.matcher(path.file()).lookingAt()
-        || (!folders.isEmpty() && isPartition(folders.get(folders.size() - 1)));
+        || (!folders.isEmpty() && isPartition(folders.getLast()));
   }
 
   private static boolean isPartition(String folder) {

@@ -90,13 +90,12 @@ public final class TableText implements Closeable {
         path -> {
           long[] written = {0};
           try (Writer out = Files.newBufferedWriter(path)) {
-            rows.accept(
-                cells -> {
-                  String line = Csv.unixLine(cells, delimiter.charAt(0));
-                  written[0] += line.length();
-                  ConvertedFile.checkSize(name, written[0]);
-                  out.append(line);
-                });
+            rows.accept(cells -> {
+              String line = Csv.unixLine(cells, delimiter.charAt(0));
+              written[0] += line.length();
+              ConvertedFile.checkSize(name, written[0]);
+              out.append(line);
+            });
           }
           return Stream.concat(file.warnings().stream(), more.stream()).toList();
         };

@@ -78,12 +78,10 @@ final class ZippedTable {
         files.stream().map(ZipEntry::getName).filter(ArchiveContent::isArchive).toList();
     String first = archives.isEmpty() ? "" : Words.printable(archives.get(0));
     ArchiveContent.fault(name, files.size(), archives.size(), first)
-        .ifPresent(
-            sentence -> {
-              throw DatasetErrors.invalidFile(sentence)
-                  .withReason(
-                      files.isEmpty() ? ReasonCode.FILE_EMPTY : ReasonCode.FILE_PACKED, name);
-            });
+        .ifPresent(sentence -> {
+          throw DatasetErrors.invalidFile(sentence)
+              .withReason(files.isEmpty() ? ReasonCode.FILE_EMPTY : ReasonCode.FILE_PACKED, name);
+        });
     List<? extends ZipEntry> tables =
         files.size() == 1
             ? files

@@ -182,13 +182,12 @@ public final class ArffFile {
     }
     return ESCAPE
         .matcher(value.substring(1, value.length() - 1))
-        .replaceAll(
-            escape ->
-                switch (escape.group(1)) {
-                  case "n" -> "\n";
-                  case "r" -> "\r";
-                  case "t" -> "\t";
-                  default -> "$1";
-                });
+        .replaceAll(escape ->
+            switch (escape.group(1)) {
+              case "n" -> "\n";
+              case "r" -> "\r";
+              case "t" -> "\t";
+              default -> "$1";
+            });
   }
 }

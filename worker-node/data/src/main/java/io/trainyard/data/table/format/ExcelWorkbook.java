@@ -94,7 +94,7 @@ public final class ExcelWorkbook {
       while (xml.next()) {
         if (xml.starts("si")) {
           texts.add(unescaped(xml.text()));
-          characters += texts.get(texts.size() - 1).length() + 20;
+          characters += texts.getLast().length() + 20;
           if (characters > MAX_TEXT_CHARACTERS) {
             throw DatasetErrors.invalidFile(name + " has too much text. Save the table as CSV.");
           }
@@ -156,9 +156,8 @@ public final class ExcelWorkbook {
   private static String unescaped(String text) {
     return ESCAPE
         .matcher(text)
-        .replaceAll(
-            code ->
-                Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
+        .replaceAll(code ->
+            Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
   }
 
   private String sharedText(String index) {

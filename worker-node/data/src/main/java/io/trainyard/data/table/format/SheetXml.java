@@ -108,10 +108,9 @@ record SheetXml(String name, InputStream in, XMLStreamReader reader) implements 
   /** Returns whether an attribute with this name, in any namespace, has this value. */
   boolean has(String attribute, String value) {
     return IntStream.range(0, reader.getAttributeCount())
-        .anyMatch(
-            i ->
-                reader.getAttributeLocalName(i).equals(attribute)
-                    && reader.getAttributeValue(i).equals(value));
+        .anyMatch(i ->
+            reader.getAttributeLocalName(i).equals(attribute)
+                && reader.getAttributeValue(i).equals(value));
   }
 
   /** Returns the text of the cell or the part of it that starts here, and moves to its end. */

@@ -58,10 +58,8 @@ final class DeterminingColumns {
     record Tried(int column, double unexplained) {}
     return fit.candidates().stream()
         .filter(column -> !chosen.contains(column))
-        .map(
-            c ->
-                new Tried(
-                    c, fit.unexplained(Stream.concat(chosen.stream(), Stream.of(c)).toList())))
+        .map(c ->
+            new Tried(c, fit.unexplained(Stream.concat(chosen.stream(), Stream.of(c)).toList())))
         .min(Comparator.comparingDouble(Tried::unexplained))
         .map(Tried::column);
   }

@@ -74,11 +74,10 @@ record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWar
   /** The columns without the id as an input, because new rows have other ids. */
   List<TableColumn> leftOutOf(TableScan table) {
     return table.columns().stream()
-        .map(
-            candidate ->
-                candidate.equals(id) && isDispensable(table, candidate)
-                    ? candidate.leftOut(ImportNote.COLUMN_GROUPS.sentence())
-                    : candidate)
+        .map(candidate ->
+            candidate.equals(id) && isDispensable(table, candidate)
+                ? candidate.leftOut(ImportNote.COLUMN_GROUPS.sentence())
+                : candidate)
         .toList();
   }
 
@@ -94,12 +93,11 @@ record GroupColumn(List<TableColumn> key, @Nullable TableColumn id, List<DataWar
     return table.columns().stream()
         .filter(column -> column.index() == index && column.use() != ColumnUse.CLASS)
         .findFirst()
-        .orElseThrow(
-            () ->
-                DatasetErrors.invalidOption(
-                    "group",
-                    "Column %s is the label or is empty, so it cannot have the groups."
-                        .formatted(Words.printable(name))));
+        .orElseThrow(() ->
+            DatasetErrors.invalidOption(
+                "group",
+                "Column %s is the label or is empty, so it cannot have the groups."
+                    .formatted(Words.printable(name))));
   }
 
   private static List<Candidate> read(TableScan table) throws IOException {

@@ -109,9 +109,8 @@ record Individuals(List<TableColumn> columns, CellSample sample, boolean number)
             .filter(next -> next.kappa() > 0 && !next.isConstant() && key.size() < MAX_KEY)
             .max(Comparator.comparingDouble(Agreement::kappa))
             .stream()
-            .flatMap(
-                next ->
-                    grow(with(key, next.column()), split(groups, next.column()), next.isClear()));
+            .flatMap(next ->
+                grow(with(key, next.column()), split(groups, next.column()), next.isClear()));
     return related || key.size() == 1
         ? Stream.concat(judge(key, constant, groups).stream(), longer)
         : longer;

@@ -106,10 +106,9 @@ final class PredictionRowNotes {
   }
 
   private static void addAll(Map<String, Cells> notes, Map<String, Cells> further) {
-    further.forEach(
-        (name, cells) ->
-            notes.computeIfAbsent(name, key -> new Cells(cells.input, cells.first)).count +=
-                cells.count);
+    further.forEach((name, cells) ->
+        notes.computeIfAbsent(name, key -> new Cells(cells.input, cells.first)).count +=
+            cells.count);
   }
 
   private static void add(Map<String, Cells> notes, InputColumn input, CharSequence text) {

@@ -65,9 +65,8 @@ public final class PredictionRowPreparer {
         preparation,
         preparation.learnedColumns(),
         preparation.inputs().stream()
-            .map(
-                input ->
-                    input instanceof NumberInput number ? dates.applyTo(number.syntax()) : null)
+            .map(input ->
+                input instanceof NumberInput number ? dates.applyTo(number.syntax()) : null)
             .toArray(NumericColumnFormat[]::new),
         List.of());
   }

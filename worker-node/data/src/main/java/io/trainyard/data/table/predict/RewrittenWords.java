@@ -57,13 +57,10 @@ final class RewrittenWords implements CellParser {
     if (byMeaning == null) {
       Map<String, Double> all = new HashMap<>();
       IntStream.range(0, values.size())
-          .forEach(
-              at ->
-                  meaning(values.get(at))
-                      .ifPresent(
-                          meaning ->
-                              all.merge(
-                                  meaning, (double) at, (first, second) -> CategoryCells.OTHER)));
+          .forEach(at ->
+              meaning(values.get(at))
+                  .ifPresent(meaning ->
+                      all.merge(meaning, (double) at, (first, second) -> CategoryCells.OTHER)));
       byMeaning = all;
     }
     return byMeaning;

@@ -24,10 +24,8 @@ final class SwappedDates {
   static void check(String column, List<String> cells) {
     List<String> dates =
         cells.stream()
-            .filter(
-                cell ->
-                    !Double.isNaN(DateCells.parseDate(cell, false))
-                        || LEFT.matcher(cell).lookingAt())
+            .filter(cell ->
+                !Double.isNaN(DateCells.parseDate(cell, false)) || LEFT.matcher(cell).lookingAt())
             .toList();
     List<String> converted =
         dates.stream().filter(cell -> CONVERTED.matcher(cell).lookingAt()).toList();

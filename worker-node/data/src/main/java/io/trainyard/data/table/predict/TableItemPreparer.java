@@ -160,12 +160,11 @@ public final class TableItemPreparer implements ItemPreparer {
     try {
       return TextFile.read("The file", new ByteArrayInputStream(file), null)
           .map(TextFile::text)
-          .orElseThrow(
-              () ->
-                  new TrainyardException(
-                          ErrorCode.INVALID_ITEM,
-                          "This model was trained on texts, and the file is no text file.")
-                      .withReason(ReasonCode.MODEL_NEEDS_TABLE));
+          .orElseThrow(() ->
+              new TrainyardException(
+                      ErrorCode.INVALID_ITEM,
+                      "This model was trained on texts, and the file is no text file.")
+                  .withReason(ReasonCode.MODEL_NEEDS_TABLE));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -150,11 +150,10 @@ final class TrainedColumnMatcher {
     int[] positions = positions(row.size());
     return IntStream.range(0, positions.length)
         .filter(i -> positions[i] >= 0)
-        .mapToLong(
-            i ->
-                i < preparation.inputs().size()
-                    ? vote(preparation.inputs().get(i), CellText.of(row.get(positions[i])))
-                    : voteForText(row.get(positions[i]), row.size()))
+        .mapToLong(i ->
+            i < preparation.inputs().size()
+                ? vote(preparation.inputs().get(i), CellText.of(row.get(positions[i])))
+                : voteForText(row.get(positions[i]), row.size()))
         .sum();
   }
 

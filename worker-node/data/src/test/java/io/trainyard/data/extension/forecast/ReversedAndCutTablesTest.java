@@ -59,12 +59,11 @@ class ReversedAndCutTablesTest extends ReadingFixture {
             "label=balance",
             "label=amount combine=mean",
             "label=amount combine=last")
-        .flatMap(
-            how ->
-                Stream.of(
-                    Arguments.of(how + " every=day", 40),
-                    Arguments.of(how + " every=week", 120),
-                    Arguments.of(how + " every=month", 400)));
+        .flatMap(how ->
+            Stream.of(
+                Arguments.of(how + " every=day", 40),
+                Arguments.of(how + " every=week", 120),
+                Arguments.of(how + " every=month", 400)));
   }
 
   @ParameterizedTest

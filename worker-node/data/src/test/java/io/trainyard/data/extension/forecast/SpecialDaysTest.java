@@ -231,10 +231,9 @@ class SpecialDaysTest {
     assertThat(HolidayManager.getSupportedCalendarCodes())
         .filteredOn(code -> code.length() == 2)
         .hasSizeGreaterThan(80)
-        .allMatch(
-            code ->
-                END.minusYears(1)
-                    .datesUntil(END)
-                    .anyMatch(day -> Holidays.of(source(code)).orElseThrow().nameOf(day) != null));
+        .allMatch(code ->
+            END.minusYears(1)
+                .datesUntil(END)
+                .anyMatch(day -> Holidays.of(source(code)).orElseThrow().nameOf(day) != null));
   }
 }

@@ -97,6 +97,6 @@ class PhoneRecordingsTest {
     Files.write(folder.resolve("in.wav"), PlainWav.of(Tones.of(440, 0.4)));
     List<String> arguments = List.of(("-nostdin -y -i in.wav " + options).split(" "));
     assertThat(ffmpeg.get(0).run(arguments, folder, Duration.ofMinutes(1))).isTrue();
-    return Files.readAllBytes(folder.resolve(arguments.get(arguments.size() - 1)));
+    return Files.readAllBytes(folder.resolve(arguments.getLast()));
   }
 }

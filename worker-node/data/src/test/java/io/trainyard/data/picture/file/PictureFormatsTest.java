@@ -116,10 +116,9 @@ class PictureFormatsTest {
   }
 
   private static void assertRejected(byte[] file, String words) {
-    assertThatThrownBy(
-            () ->
-                PictureDecoder.decode(
-                    file, PicturePreparation.of(Fit.PAD), HeaderCheck.NONE, whole -> whole))
+    assertThatThrownBy(() ->
+            PictureDecoder.decode(
+                file, PicturePreparation.of(Fit.PAD), HeaderCheck.NONE, whole -> whole))
         .isInstanceOf(UnreadablePictureException.class)
         .hasMessage(words);
   }

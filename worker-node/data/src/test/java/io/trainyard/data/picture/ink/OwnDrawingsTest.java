@@ -120,10 +120,9 @@ class OwnDrawingsTest {
   /** Ink is placed at whole pixels, so that equal drawings may lie one pixel apart. */
   private static double bestLikeness(byte[] item, byte[] other) {
     return IntStream.of(0, 1, 2, 28, 29, 30, 56, 57, 58)
-        .mapToDouble(
-            from ->
-                likeness(
-                    Arrays.copyOfRange(item, from, from + 726), Arrays.copyOfRange(other, 29, 755)))
+        .mapToDouble(from ->
+            likeness(
+                Arrays.copyOfRange(item, from, from + 726), Arrays.copyOfRange(other, 29, 755)))
         .max()
         .orElseThrow();
   }

@@ -198,13 +198,11 @@ class StyleMeasurementTest {
   @Test
   void picturesOfAnySizeWithOutliersAmongThemStayAsTheyAre() throws IOException {
     Trained trained =
-        train(
-            i -> {
-              int side = 60 + random.nextInt(40);
-              Shape figure =
-                  i == 7 ? at(ZED, 12, 12, 15) : at(ZED, side / 2.0, side / 2.0, 0.7 * side);
-              return new Sketch(side, side, grey(i == 9 ? 150 : 250)).draw(figure, BLACK, 3);
-            });
+        train(i -> {
+          int side = 60 + random.nextInt(40);
+          Shape figure = i == 7 ? at(ZED, 12, 12, 15) : at(ZED, side / 2.0, side / 2.0, 0.7 * side);
+          return new Sketch(side, side, grey(i == 9 ? 150 : 250)).draw(figure, BLACK, 3);
+        });
 
     assertThat(trained.preparation().style()).isNotNull();
   }
@@ -212,9 +210,8 @@ class StyleMeasurementTest {
   @Test
   void photosHaveNoStyleAndAreNeverCutOut() throws IOException {
     Trained trained =
-        train(
-            i ->
-                new Sketch(40, 30, grey(128)).lit((x, y) -> 1 + 0.7 * Math.sin(i + x / 5 + y / 3)));
+        train(i ->
+            new Sketch(40, 30, grey(128)).lit((x, y) -> 1 + 0.7 * Math.sin(i + x / 5 + y / 3)));
 
     Sketch drawing = new Sketch(300, 200, WHITE).draw(at(ZED, 80, 80, 60), BLACK, 6);
 

@@ -45,12 +45,10 @@ abstract class PictureRowsFixture {
     double row = 5 + 6 * random.nextDouble();
     double column = 5 + 6 * random.nextDouble();
     return IntStream.range(0, PIXELS)
-        .map(
-            at ->
-                (int)
-                    Math.max(
-                        0,
-                        255 - 50 * Math.hypot(Math.floorDiv(at, SIDE) - row, at % SIDE - column)))
+        .map(at ->
+            (int)
+                Math.max(
+                    0, 255 - 50 * Math.hypot(Math.floorDiv(at, SIDE) - row, at % SIDE - column)))
         .toArray();
   }
 

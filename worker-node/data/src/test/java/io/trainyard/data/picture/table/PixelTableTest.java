@@ -74,13 +74,12 @@ class PixelTableTest extends PictureRowsFixture {
   void theUsageColumnGivesTheSplitsUnlessTheyAreToBeDrawn() throws IOException {
     String table =
         "emotion,pixels,Usage\n"
-            + lines(
-                row ->
-                    row % 3
-                        + ","
-                        + joined(spot(row), " ")
-                        + ","
-                        + USAGE.get(row < 28 ? 0 : row < 33 ? 1 : 2));
+            + lines(row ->
+                row % 3
+                    + ","
+                    + joined(spot(row), " ")
+                    + ","
+                    + USAGE.get(row < 28 ? 0 : row < 33 ? 1 : 2));
     try (ParsedDataset given = read(table);
         ParsedDataset drawn = read(table, "split", "random")) {
       assertThat(given.training().items()).isEqualTo(28);
@@ -119,18 +118,15 @@ class PixelTableTest extends PictureRowsFixture {
     double phase = 7 * random.nextDouble();
     int[] spot = spot(row);
     return IntStream.range(0, PIXELS)
-        .mapToDouble(
-            at ->
-                switch (kind) {
-                  case "counts" -> -Math.log(1 - random.nextDouble()) * 200 / (1 + at);
-                  case "noise" -> random.nextInt(256);
-                  case "walk" -> level[0] += 4 * random.nextGaussian();
-                  case "wave" ->
-                      128
-                          + 90 * Math.sin(phase + 2 * Math.PI * at / SIDE)
-                          + 5 * random.nextGaussian();
-                  default -> spot[at] / 16.0;
-                })
+        .mapToDouble(at ->
+            switch (kind) {
+              case "counts" -> -Math.log(1 - random.nextDouble()) * 200 / (1 + at);
+              case "noise" -> random.nextInt(256);
+              case "walk" -> level[0] += 4 * random.nextGaussian();
+              case "wave" ->
+                  128 + 90 * Math.sin(phase + 2 * Math.PI * at / SIDE) + 5 * random.nextGaussian();
+              default -> spot[at] / 16.0;
+            })
         .mapToInt(value -> (int) Math.max(0, Math.min(255, value)))
         .toArray();
   }
@@ -167,13 +163,12 @@ class PixelTableTest extends PictureRowsFixture {
         "label,"
             + names(at -> "pixel" + at)
             + "\n"
-            + lines(
-                row ->
-                    row % 3
-                        + ",0,0,0,"
-                        + row % 2
-                        + ","
-                        + joined(Arrays.copyOfRange(spot(row), 4, PIXELS), ","));
+            + lines(row ->
+                row % 3
+                    + ",0,0,0,"
+                    + row % 2
+                    + ","
+                    + joined(Arrays.copyOfRange(spot(row), 4, PIXELS), ","));
     try (ParsedDataset dataset = read(table, option, value)) {
       assertThat(dataset.kind()).isEqualTo(DatasetManifest.TABULAR_CLASSIFICATION);
     }

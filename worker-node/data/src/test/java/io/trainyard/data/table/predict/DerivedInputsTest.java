@@ -51,10 +51,8 @@ class DerivedInputsTest {
   void suchAColumnDoesNotHideTheLabelBeforeIt() throws IOException {
     String text =
         IntStream.range(0, 100)
-            .mapToObj(
-                row ->
-                    "%d.5,%d.5,%d,%s"
-                        .formatted(row % 17, row % 13, row % 2, row % 3 == 0 ? "x" : ""))
+            .mapToObj(row ->
+                "%d.5,%d.5,%d,%s".formatted(row % 17, row % 13, row % 2, row % 3 == 0 ? "x" : ""))
             .collect(Collectors.joining("\n", "length,width,group,checked\n", "\n"));
 
     try (ParsedDataset table = new TableFixture(folder).read(text)) {
@@ -123,9 +121,8 @@ class DerivedInputsTest {
   void postalCodesThatTellThePriceAreNeitherIdsNorALeak() throws IOException {
     String text =
         IntStream.range(0, 1000)
-            .mapToObj(
-                row ->
-                    (10_000 + row % 50) + "," + row % 13 + "," + (row % 50 * 37 % 101 + row / 1e3))
+            .mapToObj(row ->
+                (10_000 + row % 50) + "," + row % 13 + "," + (row % 50 * 37 % 101 + row / 1e3))
             .collect(Collectors.joining("\n", "zip,size,price\n", "\n"));
 
     try (ParsedDataset table = new TableFixture(folder).read(text, "label=price")) {

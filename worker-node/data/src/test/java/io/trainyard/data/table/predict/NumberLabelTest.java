@@ -36,9 +36,8 @@ class NumberLabelTest {
 
   private static String table(int rows, IntFunction<Object> price) {
     return IntStream.range(0, rows)
-        .mapToObj(
-            i ->
-                (30 + i * 7 % 53) + "," + (i % 3 == 0 ? "yes" : "no") + "," + price.apply(i) + "\n")
+        .mapToObj(i ->
+            (30 + i * 7 % 53) + "," + (i % 3 == 0 ? "yes" : "no") + "," + price.apply(i) + "\n")
         .collect(Collectors.joining("", "area,garden,price\n", ""));
   }
 
@@ -72,12 +71,11 @@ class NumberLabelTest {
 
   private static String inOrder(String header) {
     return IntStream.range(0, 90)
-        .mapToObj(
-            i ->
-                header
-                    .replace("area", Integer.toString(30 + i * 7 % 53))
-                    .replace("price", Integer.toString(1000 + i * 37 % 91))
-                    .replaceAll("garden|category|class", i % 3 == 0 ? "some" : "much"))
+        .mapToObj(i ->
+            header
+                .replace("area", Integer.toString(30 + i * 7 % 53))
+                .replace("price", Integer.toString(1000 + i * 37 % 91))
+                .replaceAll("garden|category|class", i % 3 == 0 ? "some" : "much"))
         .collect(Collectors.joining("\n", header + "\n", "\n"));
   }
 

@@ -32,15 +32,14 @@ public class PredictionRowPreparerTest {
   private static final String TABLE =
       "day,size,colour,wild,kind\n"
           + IntStream.range(0, 60)
-              .mapToObj(
-                  i ->
-                      "%d.3.2026,%.1f,%s,%s,%s"
-                          .formatted(
-                              i % 28 + 1,
-                              i % 9 * 1.5,
-                              List.of("red", "blue", "green").get(i % 3),
-                              i % 4 == 0 ? "yes" : "no",
-                              i % 2 == 0 ? "small" : "large"))
+              .mapToObj(i ->
+                  "%d.3.2026,%.1f,%s,%s,%s"
+                      .formatted(
+                          i % 28 + 1,
+                          i % 9 * 1.5,
+                          List.of("red", "blue", "green").get(i % 3),
+                          i % 4 == 0 ? "yes" : "no",
+                          i % 2 == 0 ? "small" : "large"))
               .collect(Collectors.joining("\n"));
 
   @TempDir Path folder;
@@ -254,10 +253,8 @@ public class PredictionRowPreparerTest {
               "Column day has no value; 2026-03-13 is used instead.",
               "Column colour has no value; blue is used instead.");
     }
-    assertThatThrownBy(
-            () ->
-                TableRows.openWith(
-                    tables.file("new.csv", "size,day\n1,2\n1,2,3\n1,2\n"), folder, null))
+    assertThatThrownBy(() ->
+            TableRows.openWith(tables.file("new.csv", "size,day\n1,2\n1,2,3\n1,2\n"), folder, null))
         .hasMessage("new.csv line 3 has 3 cells instead of 2.");
     try (TableRows single =
         TableRows.openWith(tables.file("one.csv", "size\n1.5\n2.5\n"), folder, null)) {

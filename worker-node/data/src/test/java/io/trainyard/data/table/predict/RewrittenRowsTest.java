@@ -31,11 +31,9 @@ class RewrittenRowsTest {
   private TablePreparation trainedOn(String... cells) throws IOException {
     String rows =
         IntStream.range(0, 60)
-            .mapToObj(
-                i ->
-                    "\"%s\",%s,%s\n"
-                        .formatted(
-                            cells[i % cells.length], i * 37 % 61 + 0.5, i % 7 < 3 ? "a" : "b"))
+            .mapToObj(i ->
+                "\"%s\",%s,%s\n"
+                    .formatted(cells[i % cells.length], i * 37 % 61 + 0.5, i % 7 < 3 ? "a" : "b"))
             .collect(Collectors.joining());
     try (ParsedDataset read = new TableFixture(folder).read("x,size,kind\n" + rows, "label=kind")) {
       return (TablePreparation) Objects.requireNonNull(read.preparation());
@@ -58,34 +56,34 @@ class RewrittenRowsTest {
       delimiter = '|',
       textBlock =
           """
-      yes;no;no                           | 1.0                 | true
-      yes;no;no                           | 1.5                 | false
-      2026-03-24;2026-05-01;2026-06-02    | 20260324.0          | true
-      1965-03-24;1975-05-01;1985-06-02    | 24.03.65            | true
-      1965-03-24;1975-05-01;1985-06-02    | 24.03.2065          | false
-      3/4/2026;5/21/2026;6/2/2026         | 04.03.2026          | true
-      06:00;12:10;17:45                   | 0 days 06:00:00     | true
-      06:00;12:10;17:45                   | 1899-12-30T06:00:00 | true
-      06:00;12:10;17:45                   | 2027-01-01 06:00:00 | true
-          06:00;12:10;17:45                   | 1798783200000       | true
-          00:00;12:10;17:45                   | 2027-01-01          | false
-          06:00;12:10;17:45                   | 0.25                | true
-      06:00;12:10;17:45                   | 1 days 06:00:00     | false
-      None;some;some;many                 | ''                  | true
-      true;false;maybe                    | WAHR                | true
-      1.50;big;small                      | 1.5                 | true
-      1.50;1.500;big;small;tiny           | 1.5                 | false
-      10%;big;small                       | 10.00%              | true
-      3.1;big;small                       | 3.10                | false
-          1945-03-24;1955-05-01;1950-06-02    | 24.03.45            | true
-          1920-03-24;1925-05-01;1930-06-02    | 24.03.20            | false
-          10%;big;small                       | 10 kg               | false
-      1-2;3-5;more;less                   | 02-Jan              | true
-      1-2;3-5;more;less                   | 01. Feb             | true
-      1-2;2-1;more;less                   | 02-Jan              | false
-      8:30;early;late                     | 08:30:00            | true
-      2026-03;early;late                  | Mar-26              | true
-      """)
+          yes;no;no                           | 1.0                 | true
+          yes;no;no                           | 1.5                 | false
+          2026-03-24;2026-05-01;2026-06-02    | 20260324.0          | true
+          1965-03-24;1975-05-01;1985-06-02    | 24.03.65            | true
+          1965-03-24;1975-05-01;1985-06-02    | 24.03.2065          | false
+          3/4/2026;5/21/2026;6/2/2026         | 04.03.2026          | true
+          06:00;12:10;17:45                   | 0 days 06:00:00     | true
+          06:00;12:10;17:45                   | 1899-12-30T06:00:00 | true
+          06:00;12:10;17:45                   | 2027-01-01 06:00:00 | true
+              06:00;12:10;17:45                   | 1798783200000       | true
+              00:00;12:10;17:45                   | 2027-01-01          | false
+              06:00;12:10;17:45                   | 0.25                | true
+          06:00;12:10;17:45                   | 1 days 06:00:00     | false
+          None;some;some;many                 | ''                  | true
+          true;false;maybe                    | WAHR                | true
+          1.50;big;small                      | 1.5                 | true
+          1.50;1.500;big;small;tiny           | 1.5                 | false
+          10%;big;small                       | 10.00%              | true
+          3.1;big;small                       | 3.10                | false
+              1945-03-24;1955-05-01;1950-06-02    | 24.03.45            | true
+              1920-03-24;1925-05-01;1930-06-02    | 24.03.20            | false
+              10%;big;small                       | 10 kg               | false
+          1-2;3-5;more;less                   | 02-Jan              | true
+          1-2;3-5;more;less                   | 01. Feb             | true
+          1-2;2-1;more;less                   | 02-Jan              | false
+          8:30;early;late                     | 08:30:00            | true
+          2026-03;early;late                  | Mar-26              | true
+          """)
   void aCellKeepsItsMeaning(String trained, String cell, boolean same) throws IOException {
     String[] cells = trained.split(";", -1);
     TablePreparation model = trainedOn(cells);

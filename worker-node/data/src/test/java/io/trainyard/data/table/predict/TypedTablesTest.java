@@ -37,13 +37,12 @@ class TypedTablesTest {
   /** Formats rows with a kind, a place, a length and a day. */
   private static String rows(String format) {
     return IntStream.range(0, ROWS)
-        .mapToObj(
-            i ->
-                format.formatted(
-                    i % 2 == 0 ? "large" : "small",
-                    i % 3 == 0 ? "north" : "south",
-                    i * 1.25,
-                    45352 + i * i % 50))
+        .mapToObj(i ->
+            format.formatted(
+                i % 2 == 0 ? "large" : "small",
+                i % 3 == 0 ? "north" : "south",
+                i * 1.25,
+                45352 + i * i % 50))
         .collect(Collectors.joining());
   }
 

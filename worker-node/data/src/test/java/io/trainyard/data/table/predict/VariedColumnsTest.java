@@ -154,13 +154,12 @@ class VariedColumnsTest {
   void aPartThatGivesTheLabelAwayHasAWarning(String format) throws IOException {
     String text =
         IntStream.range(0, 200)
-            .mapToObj(
-                row ->
-                    format.formatted(row % 2 == 0 ? "cat" : "dog", row % 2, row / 2, list("|"))
-                        + "\t"
-                        + size(row)
-                        + "\tc"
-                        + row % 2)
+            .mapToObj(row ->
+                format.formatted(row % 2 == 0 ? "cat" : "dog", row % 2, row / 2, list("|"))
+                    + "\t"
+                    + size(row)
+                    + "\tc"
+                    + row % 2)
             .collect(Collectors.joining("\n", "tag\tsize\tclass\n", "\n"));
 
     try (ParsedDataset table = new TableFixture(folder).read(text)) {
@@ -173,10 +172,9 @@ class VariedColumnsTest {
   void wordsGiveWayToFolds() throws IOException {
     String text =
         IntStream.range(0, 10_000)
-            .mapToObj(
-                row ->
-                    "Town %d,Shop %d,Team %d,c%d"
-                        .formatted(row % 1500, row % 1501, row % 1502, random.nextInt(2)))
+            .mapToObj(row ->
+                "Town %d,Shop %d,Team %d,c%d"
+                    .formatted(row % 1500, row % 1501, row % 1502, random.nextInt(2)))
             .collect(Collectors.joining("\n", "town,shop,team,class\n", "\n"));
 
     try (ParsedDataset table = new TableFixture(folder).read(text)) {

@@ -74,12 +74,11 @@ public final class BoxDecoder {
         .sorted()
         .limit(MAX_CANDIDATES)
         .mapToInt(key -> (int) key)
-        .mapToObj(
-            at ->
-                new ClassBox(
-                    at / grid.places(),
-                    outputs[offset + at],
-                    grid.boxOf(outputs, offset, at % grid.places())))
+        .mapToObj(at ->
+            new ClassBox(
+                at / grid.places(),
+                outputs[offset + at],
+                grid.boxOf(outputs, offset, at % grid.places())))
         .toList();
   }
 

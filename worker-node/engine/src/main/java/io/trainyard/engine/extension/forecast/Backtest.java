@@ -33,11 +33,10 @@ record Backtest(
    */
   static long distinctValues(List<Backtest> backtests) {
     return backtests.stream()
-        .flatMap(
-            backtest ->
-                backtest
-                    .observedSteps()
-                    .mapToObj(i -> List.of(backtest.past().id(), backtest.origin() + i)))
+        .flatMap(backtest ->
+            backtest
+                .observedSteps()
+                .mapToObj(i -> List.of(backtest.past().id(), backtest.origin() + i)))
         .distinct()
         .count();
   }

@@ -142,13 +142,11 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
 
   List<MemberScore> members(Map<String, Double> weights) {
     return weights.entrySet().stream()
-        .map(
-            entry ->
-                new MemberScore(
-                    entry.getKey(),
-                    error(
-                        backtest -> Objects.requireNonNull(backtest.members().get(entry.getKey()))),
-                    entry.getValue()))
+        .map(entry ->
+            new MemberScore(
+                entry.getKey(),
+                error(backtest -> Objects.requireNonNull(backtest.members().get(entry.getKey()))),
+                entry.getValue()))
         .toList();
   }
 

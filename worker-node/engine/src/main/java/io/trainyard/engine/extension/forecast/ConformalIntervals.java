@@ -85,10 +85,9 @@ record ConformalIntervals(ForecastPreparation model) {
     Map<List<String>, Double> latestScale = latestScales(backtests);
     long paused =
         backtests.stream()
-            .filter(
-                backtest ->
-                    latestScale.getOrDefault(backtest.past().id(), 0.0)
-                        > PAUSE_FACTOR * errorScale(backtest.past()))
+            .filter(backtest ->
+                latestScale.getOrDefault(backtest.past().id(), 0.0)
+                    > PAUSE_FACTOR * errorScale(backtest.past()))
             .count();
     return 2 * paused > backtests.size();
   }
@@ -214,14 +213,11 @@ record ConformalIntervals(ForecastPreparation model) {
     LongPredicate closed = ClosedTimes.of(past, model);
     double floor = ForecastEnsemble.floor(past);
     return IntStream.range(0, forecast.length)
-        .mapToObj(
-            i ->
-                closed.test(past.end() + i)
-                    ? new PredictedNumber(0, 0, 0)
-                    : new PredictedNumber(
-                        forecast[i],
-                        Math.max(floor, forecast[i] - widths[i]),
-                        forecast[i] + widths[i]))
+        .mapToObj(i ->
+            closed.test(past.end() + i)
+                ? new PredictedNumber(0, 0, 0)
+                : new PredictedNumber(
+                    forecast[i], Math.max(floor, forecast[i] - widths[i]), forecast[i] + widths[i]))
         .toList();
   }
 }

@@ -30,15 +30,12 @@ final class EnsembleWeights {
             .min()
             .orElseThrow();
     Map<String, Double> weights = new LinkedHashMap<>();
-    errors.forEach(
-        (name, memberErrors) -> {
-          double exponent =
-              MAX_EXPONENT
-                  * memberErrors.getCount()
-                  / (memberErrors.getCount() + PRIOR_ERROR_COUNT);
-          double ratio = memberErrors.getAverage() > 0 ? best / memberErrors.getAverage() : 1;
-          weights.put(name, priorWeight(name) * StrictMath.pow(ratio, exponent));
-        });
+    errors.forEach((name, memberErrors) -> {
+      double exponent =
+          MAX_EXPONENT * memberErrors.getCount() / (memberErrors.getCount() + PRIOR_ERROR_COUNT);
+      double ratio = memberErrors.getAverage() > 0 ? best / memberErrors.getAverage() : 1;
+      weights.put(name, priorWeight(name) * StrictMath.pow(ratio, exponent));
+    });
     double total = weights.values().stream().mapToDouble(Double::doubleValue).sum();
     weights.replaceAll((name, weight) -> weight / total);
     return weights;
@@ -51,14 +48,13 @@ final class EnsembleWeights {
 
   private static DoubleSummaryStatistics errors(String name, List<Backtest> all, long until) {
     return all.stream()
-        .flatMapToDouble(
-            backtest -> {
-              double[] forecast = Objects.requireNonNull(backtest.members().get(name));
-              return backtest
-                  .observedSteps()
-                  .filter(ahead -> backtest.origin() + ahead < until)
-                  .mapToDouble(ahead -> Math.abs(forecast[ahead] - backtest.actual()[ahead]));
-            })
+        .flatMapToDouble(backtest -> {
+          double[] forecast = Objects.requireNonNull(backtest.members().get(name));
+          return backtest
+              .observedSteps()
+              .filter(ahead -> backtest.origin() + ahead < until)
+              .mapToDouble(ahead -> Math.abs(forecast[ahead] - backtest.actual()[ahead]));
+        })
         .summaryStatistics();
   }
 }

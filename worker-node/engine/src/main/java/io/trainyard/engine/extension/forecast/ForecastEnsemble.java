@@ -78,14 +78,12 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
         IntStream.range(0, pasts.size())
             .mapToObj(i -> special.get(i).removedFrom(pasts.get(i)))
             .toList();
-    byName.forEach(
-        (name, member) -> {
-          List<double[]> forecasts = member.forecast(adjusted);
-          for (int i = 0; i < forecasts.size(); i++) {
-            all.get(i)
-                .put(name, withSpecialDays(forecasts.get(i), pasts.get(i).end(), special.get(i)));
-          }
-        });
+    byName.forEach((name, member) -> {
+      List<double[]> forecasts = member.forecast(adjusted);
+      for (int i = 0; i < forecasts.size(); i++) {
+        all.get(i).put(name, withSpecialDays(forecasts.get(i), pasts.get(i).end(), special.get(i)));
+      }
+    });
     return all;
   }
 
@@ -100,12 +98,10 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
     double[] mean = new double[forecasts.values().iterator().next().length];
     double total =
         forecasts.keySet().stream().mapToDouble(name -> weights.getOrDefault(name, 0.0)).sum();
-    forecasts.forEach(
-        (name, forecast) -> {
-          double weight =
-              total > 0 ? weights.getOrDefault(name, 0.0) / total : 1.0 / forecasts.size();
-          Arrays.setAll(mean, ahead -> mean[ahead] + weight * forecast[ahead]);
-        });
+    forecasts.forEach((name, forecast) -> {
+      double weight = total > 0 ? weights.getOrDefault(name, 0.0) / total : 1.0 / forecasts.size();
+      Arrays.setAll(mean, ahead -> mean[ahead] + weight * forecast[ahead]);
+    });
     double floor = floor(past);
     return DoubleStream.of(mean).map(value -> Math.max(floor, value)).toArray();
   }

@@ -54,12 +54,9 @@ final class TargetEncoding {
         Arrays.stream(deviations).map(deviation -> deviation * deviation).average().orElseThrow();
     double withinVariance =
         IntStream.range(0, valueOfRow.length)
-            .mapToDouble(
-                row ->
-                    deviations[row]
-                        - (valueOfRow[row] < 0
-                            ? 0
-                            : mean(valueOfRow[row], foldOf(row), MIN_SMOOTHING)))
+            .mapToDouble(row ->
+                deviations[row]
+                    - (valueOfRow[row] < 0 ? 0 : mean(valueOfRow[row], foldOf(row), MIN_SMOOTHING)))
             .map(residual -> residual * residual)
             .average()
             .orElseThrow();

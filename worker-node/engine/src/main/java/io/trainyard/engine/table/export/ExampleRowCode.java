@@ -41,8 +41,8 @@ public final class ExampleRowCode {
   }
 
   /**
-   * Returns Java array literals. They are ASCII, because Java 17 reads source files in the system's
-   * encoding.
+   * Returns Java array literals. They are ASCII, so that the encoding of the source file does not
+   * matter.
    */
   static String javaArrays(List<InputColumn> columns) {
     return wrapped(

@@ -63,8 +63,8 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
   }
 
   /**
-   * Returns Java string literals. They are ASCII, because Java 17 reads source files in the
-   * system's encoding.
+   * Returns Java string literals. They are ASCII, so that the encoding of the source file does not
+   * matter.
    */
   private static String literals(List<String> words) {
     StringBuilder code = new StringBuilder();

@@ -141,7 +141,7 @@ public final class CrossValidationLoop implements RunningTraining {
     if (isStopped()) {
       return Optional.of(new TrainingOutcome.Stopped(this));
     }
-    var unused = tracker.applySteering();
+    var _ = tracker.applySteering();
     FoldJob.Segment segment = segmentFrom(tracker.position(), tracker.iterationsUntilSteering());
     stopwatch.reset();
     stopwatch.start();

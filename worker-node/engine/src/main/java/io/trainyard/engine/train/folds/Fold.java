@@ -110,14 +110,13 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
   List<HeldOutPrediction> heldOut(float[] predictions, int outputSize, Predicate<Item> wanted) {
     return IntStream.range(0, sample.size())
         .filter(i -> wanted.test(sample.get(i)))
-        .mapToObj(
-            i -> {
-              Item item = sample.get(i);
-              float[] prediction =
-                  Arrays.copyOfRange(predictions, i * outputSize, (i + 1) * outputSize);
-              return new HeldOutPrediction(
-                  item.split(), item.index(), item.label(), prediction, number, List.of());
-            })
+        .mapToObj(i -> {
+          Item item = sample.get(i);
+          float[] prediction =
+              Arrays.copyOfRange(predictions, i * outputSize, (i + 1) * outputSize);
+          return new HeldOutPrediction(
+              item.split(), item.index(), item.label(), prediction, number, List.of());
+        })
         .toList();
   }
 }

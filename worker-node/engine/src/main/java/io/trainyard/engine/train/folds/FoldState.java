@@ -93,12 +93,11 @@ public record FoldState(
         all.network().optimizerState().length() == 0 ? 0 : epochs * plan.iterationsPerEpoch();
     return new TrainingSnapshot.Folds(
         trainer.folds().stream()
-            .map(
-                fold ->
-                    TrainingProgress.atEndOfEpoch(
-                        epochs,
-                        Math.max(1, plan.iterationsOf(fold, position)),
-                        all.progress().inheritedEpoch()))
+            .map(fold ->
+                TrainingProgress.atEndOfEpoch(
+                    epochs,
+                    Math.max(1, plan.iterationsOf(fold, position)),
+                    all.progress().inheritedEpoch()))
             .map(start -> new FoldProgress(start, List.of(), 0, null))
             .toList(),
         EMPTY);

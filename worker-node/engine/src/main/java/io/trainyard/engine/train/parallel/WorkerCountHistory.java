@@ -36,7 +36,7 @@ public final class WorkerCountHistory {
   }
 
   private int current() {
-    return changes.isEmpty() ? 1 : changes.get(changes.size() - 1).workers();
+    return changes.isEmpty() ? 1 : changes.getLast().workers();
   }
 
   /** Returns the changes, which are empty if the run always had one worker. */

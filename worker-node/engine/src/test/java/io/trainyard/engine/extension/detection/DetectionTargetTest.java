@@ -43,9 +43,8 @@ class DetectionTargetTest {
     assertThat(found).hasSize(3);
     for (ClassBox box : List.of(LARGE, SMALL, IN_LARGE)) {
       assertThat(found)
-          .anyMatch(
-              own ->
-                  own.classIndex() == box.classIndex() && own.bounds().iou(box.bounds()) > 0.9999);
+          .anyMatch(own ->
+              own.classIndex() == box.classIndex() && own.bounds().iou(box.bounds()) > 0.9999);
     }
     assertThat(TARGET.score(picture, outputs)).isEqualTo(ScoreMetric.MAP50.of(1));
     assertThat(TARGET.lossAndGradient(picture, 0, 1, outputs)).isCloseTo(0, within(1e-5));

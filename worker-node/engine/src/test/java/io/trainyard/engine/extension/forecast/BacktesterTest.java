@@ -121,17 +121,15 @@ class BacktesterTest {
 
     double held =
         backtests(all.subList(20, 40)).stream()
-            .flatMapToInt(
-                test -> {
-                  var steps = margins.predictionIntervals(test.mean(), test.past(), measured);
-                  return test.observedSteps()
-                      .map(
-                          i ->
-                              Math.abs(test.actual()[i] - test.mean()[i])
-                                      <= steps.get(i).high() - test.mean()[i]
-                                  ? 1
-                                  : 0);
-                })
+            .flatMapToInt(test -> {
+              var steps = margins.predictionIntervals(test.mean(), test.past(), measured);
+              return test.observedSteps()
+                  .map(i ->
+                      Math.abs(test.actual()[i] - test.mean()[i])
+                              <= steps.get(i).high() - test.mean()[i]
+                          ? 1
+                          : 0);
+            })
             .average()
             .orElseThrow();
 

@@ -186,9 +186,8 @@ class ShopVerdictTest {
         pasts ->
             new SeasonalNaive(7, HORIZON)
                 .forecast(pasts).stream()
-                    .map(
-                        repeated ->
-                            Arrays.stream(repeated).map(value -> 0.8 * value + 20).toArray())
+                    .map(repeated ->
+                        Arrays.stream(repeated).map(value -> 0.8 * value + 20).toArray())
                     .toList();
 
     Estimate estimate =
@@ -203,11 +202,10 @@ class ShopVerdictTest {
     Forecaster weekBefore =
         pasts ->
             pasts.stream()
-                .map(
-                    past ->
-                        IntStream.range(0, HORIZON)
-                            .mapToDouble(i -> past.valueAt(past.end() - 14 + i % 7))
-                            .toArray())
+                .map(past ->
+                    IntStream.range(0, HORIZON)
+                        .mapToDouble(i -> past.valueAt(past.end() - 14 + i % 7))
+                        .toArray())
                 .toList();
     List<Series> shops =
         IntStream.range(0, 20).mapToObj(i -> noisy("s" + i, 200, 100, 10)).toList();

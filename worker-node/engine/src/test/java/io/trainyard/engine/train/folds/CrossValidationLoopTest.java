@@ -119,10 +119,7 @@ class CrossValidationLoopTest implements TrainingListener {
     FoldTrainer trainer = trainer(job);
 
     TrainingOutcome outcome =
-        train(
-            job,
-            () -> false,
-            (open, stopped) -> trainer.train(List.of(open.get(open.size() - 1)), stopped));
+        train(job, () -> false, (open, stopped) -> trainer.train(List.of(open.getLast()), stopped));
 
     assertThat(fingerprint((TrainingOutcome.Finished) outcome)).isEqualTo(expected);
   }
@@ -182,7 +179,7 @@ class CrossValidationLoopTest implements TrainingListener {
   void aCheckpointPredictsWithAllFolds() throws IOException {
     TrainingJob job = job(Map.of());
     TrainingOutcome.Finished finished = finish(job);
-    byte[] file = file(job, copies.get(copies.size() - 1));
+    byte[] file = file(job, copies.getLast());
 
     TrainedModel model =
         CheckpointFile.readForPrediction(new ByteArrayInputStream(file), file.length);

@@ -109,11 +109,10 @@ final class BoxAdditions {
   /** Crowds are not compared, because most formats lose them. */
   private static boolean covers(NamedBoxes all, NamedBoxes some) {
     return some.label().boxes().stream()
-        .allMatch(
-            box ->
-                all.label().boxes().stream()
-                    .filter(other -> box.bounds().iou(other.bounds()) > UNMOVED)
-                    .anyMatch(other -> all.nameOf(other).equals(some.nameOf(box))));
+        .allMatch(box ->
+            all.label().boxes().stream()
+                .filter(other -> box.bounds().iou(other.bounds()) > UNMOVED)
+                .anyMatch(other -> all.nameOf(other).equals(some.nameOf(box))));
   }
 
   private static String nameOf(String path) {

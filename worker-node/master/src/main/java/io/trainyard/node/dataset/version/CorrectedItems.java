@@ -36,9 +36,8 @@ final class CorrectedItems {
     this.items = items;
     corrections.stream()
         .filter(correction -> correction.index() == null)
-        .forEach(
-            correction ->
-                candidates.put(key(path(correction.file()), correction.line()), new ArrayList<>()));
+        .forEach(correction ->
+            candidates.put(key(path(correction.file()), correction.line()), new ArrayList<>()));
     if (!candidates.isEmpty()) {
       items.forEachOrigin(this::note);
     }

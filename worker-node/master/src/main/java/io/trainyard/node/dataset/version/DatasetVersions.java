@@ -61,10 +61,9 @@ public record DatasetVersions(
           "onto", "%s is no later version of %s.", parent.versionName(), base.versionName());
     }
     return catalog.versions(base).stream()
-        .filter(
-            view ->
-                view.versionNumber() >= base.versionNumber()
-                    && view.versionNumber() <= parent.versionNumber())
+        .filter(view ->
+            view.versionNumber() >= base.versionNumber()
+                && view.versionNumber() <= parent.versionNumber())
         .sorted(Comparator.comparingInt(DatasetView::versionNumber))
         .toList();
   }
@@ -78,21 +77,18 @@ public record DatasetVersions(
       List<UploadedFile> files,
       Path scratch,
       List<String> stored) {
-    DatasetView parent = chain.get(chain.size() - 1);
+    DatasetView parent = chain.getLast();
     try (var writer =
         new ParallelChunkWriter(
             raw -> blobs.put(BlobKind.CHUNK, ByteBuffer.wrap(raw), Map.of()), stored)) {
       return new VersionMaker(catalog::manifest, cache::bytes)
           .make(chain, request, files, scratch, writer)
-          .map(
-              made ->
-                  new VersionAnswer(
-                      publisher.publishVersion(parent, made.details(), made.packed()),
-                      made.notes()))
-          .orElseGet(
-              () ->
-                  new VersionAnswer(
-                      parent, List.of(ImportNote.CHANGES_PRESENT.sentence(parent.versionName()))));
+          .map(made ->
+              new VersionAnswer(
+                  publisher.publishVersion(parent, made.details(), made.packed()), made.notes()))
+          .orElseGet(() ->
+              new VersionAnswer(
+                  parent, List.of(ImportNote.CHANGES_PRESENT.sentence(parent.versionName()))));
     } catch (IOException e) {
       throw disk.unreadable(e);
     }

@@ -61,13 +61,12 @@ final class GroupKeys {
     ItemGroups groups = stored.groups();
     long step = 1 + manifest.maxFolds() / SAMPLED_GROUPS;
     int[] seen = new int[stored.count()];
-    stored.forEachOrigin(
-        (at, origin) -> {
-          int group = groups.groupOf(Split.TRAINING, at);
-          if (SeedMixer.mix(group) % step == 0 && ++seen[group] <= SAMPLED_OF_GROUP) {
-            sample.add(new Sampled(group, fields(origin)));
-          }
-        });
+    stored.forEachOrigin((at, origin) -> {
+      int group = groups.groupOf(Split.TRAINING, at);
+      if (SeedMixer.mix(group) % step == 0 && ++seen[group] <= SAMPLED_OF_GROUP) {
+        sample.add(new Sampled(group, fields(origin)));
+      }
+    });
     sample.forEach(item -> firstOfGroup.putIfAbsent(item.group, item));
     this.keys =
         Stream.concat(Stream.of(sharedFields()).filter(this::explainsGroups), ids())
@@ -113,11 +112,10 @@ final class GroupKeys {
     return IntStream.range(0, rows ? columns.size() : 0)
         .filter(at -> preparation != null && preparation.leavesOut(columns.get(at)))
         .mapToObj(List::of)
-        .filter(
-            key ->
-                explainsGroups(key)
-                    || (IdName.of(columns.get(key.get(0))) != IdName.OTHER
-                        && repeats(key).stayInGroups()));
+        .filter(key ->
+            explainsGroups(key)
+                || (IdName.of(columns.get(key.get(0))) != IdName.OTHER
+                    && repeats(key).stayInGroups()));
   }
 
   /** Returns the fields that differ between groups, but not within them. */

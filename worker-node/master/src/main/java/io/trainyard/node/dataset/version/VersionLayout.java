@@ -100,9 +100,8 @@ final class VersionLayout implements IndexedItems {
   IntStream map(IntUnaryOperator ofOld, IntUnaryOperator ofAdded) {
     int count = plan.parent().count();
     return Arrays.stream(sources)
-        .map(
-            source ->
-                source < count ? ofOld.applyAsInt(source) : ofAdded.applyAsInt(source - count));
+        .map(source ->
+            source < count ? ofOld.applyAsInt(source) : ofAdded.applyAsInt(source - count));
   }
 
   /** Returns the parent's preparation, with a scale that covers the labels. Adds its warnings. */

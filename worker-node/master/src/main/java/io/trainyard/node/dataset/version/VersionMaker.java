@@ -74,7 +74,7 @@ public record VersionMaker(
       Path scratch,
       ParallelChunkWriter writer)
       throws IOException {
-    DatasetView parent = chain.get(chain.size() - 1);
+    DatasetView parent = chain.getLast();
     check(parent, request, !files.isEmpty() || !request.additions().isEmpty());
     VersionPlan plan = plan(chain, request);
     try (AddedItems added = new AddedItems(plan, scratch)) {
@@ -131,7 +131,7 @@ public record VersionMaker(
   }
 
   private VersionPlan plan(List<DatasetView> chain, VersionRequest request) throws IOException {
-    StoredItems parent = new StoredItems(manifests.apply(chain.get(chain.size() - 1).id()), blobs);
+    StoredItems parent = new StoredItems(manifests.apply(chain.getLast().id()), blobs);
     StoredItems base =
         chain.size() == 1 ? parent : new StoredItems(manifests.apply(chain.get(0).id()), blobs);
     List<Map<String, String>> between =

@@ -141,17 +141,16 @@ record VersionPacker(
     int[] kept = {0};
     try (OriginFile file = new OriginFile(scratch)) {
       plan.parent()
-          .forEachOrigin(
-              (at, origin) -> {
-                if (plan.keeps(at)) {
-                  numbers[at] = kept[0]++;
-                  file.add(
-                      withLabel(
-                          origin,
-                          plan.label(at).equals(plan.parent().label(at)) ? -1 : column,
-                          plan.label(at)));
-                }
-              });
+          .forEachOrigin((at, origin) -> {
+            if (plan.keeps(at)) {
+              numbers[at] = kept[0]++;
+              file.add(
+                  withLabel(
+                      origin,
+                      plan.label(at).equals(plan.parent().label(at)) ? -1 : column,
+                      plan.label(at)));
+            }
+          });
       for (Added item : added.all()) {
         file.add(withLabel(item.origin(), column, item.label()));
       }

@@ -40,12 +40,11 @@ final class VersionPlan {
     this.texts = LabelTexts.of(parent.manifest());
     List<String> conflicts = new ArrayList<>(classes.conflicts());
     wishes(corrections)
-        .forEach(
-            (position, label) -> {
-              if (!apply(position, label.orElse(null))) {
-                conflicts.add(base.place(position));
-              }
-            });
+        .forEach((position, label) -> {
+          if (!apply(position, label.orElse(null))) {
+            conflicts.add(base.place(position));
+          }
+        });
     if (!conflicts.isEmpty()) {
       throw VersionErrors.changedTwice(conflicts);
     }
@@ -62,16 +61,15 @@ final class VersionPlan {
           .forEach(at -> byItem.computeIfAbsent(at, key -> new ArrayList<>()).add(correction));
     }
     Map<Integer, Optional<String>> wishes = new TreeMap<>();
-    byItem.forEach(
-        (position, all) -> {
-          if (all.stream().map(correction -> wish(correction, position)).distinct().count() > 1) {
-            throw invalid(
-                "corrections",
-                "There are different corrections for %s.",
-                CorrectedItems.name(all.get(0)));
-          }
-          wishes.put(position, wish(all.get(0), position));
-        });
+    byItem.forEach((position, all) -> {
+      if (all.stream().map(correction -> wish(correction, position)).distinct().count() > 1) {
+        throw invalid(
+            "corrections",
+            "There are different corrections for %s.",
+            CorrectedItems.name(all.get(0)));
+      }
+      wishes.put(position, wish(all.get(0), position));
+    });
     return wishes;
   }
 

@@ -150,10 +150,9 @@ public final class AssessmentService implements Assessments {
           improvements
               .datasets()
               .apply(dataset)
-              .orElseThrow(
-                  () ->
-                      new TrainyardException(
-                          ErrorCode.DATASET_NOT_FOUND, "The dataset has been removed."));
+              .orElseThrow(() ->
+                  new TrainyardException(
+                      ErrorCode.DATASET_NOT_FOUND, "The dataset has been removed."));
       lister = new ItemLister(dataset, stored, items);
       lastLister = new SoftReference<>(lister);
     }
@@ -202,7 +201,7 @@ public final class AssessmentService implements Assessments {
                 new Remedy(Remedy.LEAVE_OUT, Map.of()),
                 leaks.stream().map(values -> values.get(0).toString()).collect(joining(", ")),
                 leaks.stream()
-                    .map(values -> "--column " + values.get(values.size() - 1))
+                    .map(values -> "--column " + values.getLast())
                     .collect(joining(" "))));
   }
 

@@ -31,9 +31,8 @@ record ChangeFinder(ImprovementFinder improvements) {
     RunView view = view(run);
     List<RunChanges.Advice> advice =
         findings(run)
-            .map(
-                found ->
-                    new RunChanges.Advice(found.code(), SettingChange.of(found.remedy(), view)))
+            .map(found ->
+                new RunChanges.Advice(found.code(), SettingChange.of(found.remedy(), view)))
             .filter(offered -> !offered.settings().isEmpty())
             .toList();
     Run earlier = earlierRun(registry, run).orElse(null);
@@ -58,12 +57,11 @@ record ChangeFinder(ImprovementFinder improvements) {
         && findings(adviser)
             .map(Finding::remedy)
             .filter(remedy -> Set.of(Remedy.TRAIN, Remedy.FINE_TUNE).contains(remedy.action()))
-            .anyMatch(
-                remedy ->
-                    SettingChange.of(remedy, view(run)).isEmpty()
-                        && SettingChange.between(
-                                view(adviser), view(run), shown -> shown.training().dataset())
-                            .containsAll(SettingChange.of(remedy, view(adviser))));
+            .anyMatch(remedy ->
+                SettingChange.of(remedy, view(run)).isEmpty()
+                    && SettingChange.between(
+                            view(adviser), view(run), shown -> shown.training().dataset())
+                        .containsAll(SettingChange.of(remedy, view(adviser))));
   }
 
   private RunChanges.Effect effect(RunRegistry registry, Run earlier, Run later)

@@ -40,16 +40,13 @@ final class HeldOutPredictions {
     // The stored answers of a detector are boxes, which have no text.
     heldOut
         .filter(any -> Estimate.shareOf(assessment.estimate()) != ScoreMetric.MAP50)
-        .ifPresent(
-            all ->
-                all.answers()
-                    .forEach(
-                        answer ->
-                            add(
-                                answer.position(),
-                                items.text(answer.answer(), answer.label()),
-                                all.metric().isShare()
-                                    && !answer.label().equals(answer.answer()))));
+        .ifPresent(all ->
+            all.answers()
+                .forEach(answer ->
+                    add(
+                        answer.position(),
+                        items.text(answer.answer(), answer.label()),
+                        all.metric().isShare() && !answer.label().equals(answer.answer()))));
     for (ConfusionCell cell :
         assessment.confusionMatrix().isPresent()
             ? assessment.confusion()

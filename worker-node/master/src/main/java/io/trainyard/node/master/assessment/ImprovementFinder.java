@@ -114,7 +114,7 @@ public record ImprovementFinder(
       return Improvements.unknown(earlier.id(), 0, Improvement.NO_ANSWERS);
     }
     VersionChain now = chain.get(0);
-    VersionChain old = chain.get(chain.size() - 1);
+    VersionChain old = chain.getLast();
     List<String> caveats = caveats(earlier, later, chain, classes(chain));
     if (after.get().metric() == ScoreMetric.MAP50) {
       IntUnaryOperator positions = position -> old.positionIn(now, position);
@@ -156,7 +156,7 @@ public record ImprovementFinder(
 
   /** Translates predictions from the last version of the chain to its first. */
   private static StoredPredictions translated(StoredPredictions answers, List<VersionChain> chain) {
-    VersionChain old = chain.get(chain.size() - 1);
+    VersionChain old = chain.getLast();
     return answers.remapped(position -> old.positionIn(chain.get(0), position), classes(chain));
   }
 
@@ -175,7 +175,7 @@ public record ImprovementFinder(
   private static List<String> caveats(
       Run earlier, Run later, List<VersionChain> chain, IntUnaryOperator classes) {
     VersionChain now = chain.get(0);
-    VersionChain old = chain.get(chain.size() - 1);
+    VersionChain old = chain.getLast();
     int[] kept =
         IntStream.range(0, old.manifest().classes())
             .map(classes)

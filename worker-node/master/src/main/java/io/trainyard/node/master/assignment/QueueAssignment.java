@@ -112,12 +112,11 @@ final class QueueAssignment {
   private static Map<String, Integer> busySlots(
       List<Heartbeat.OfWorker> workers, Map<String, Integer> free) {
     Map<String, Integer> busy = new HashMap<>();
-    workers.forEach(
-        w ->
-            busy.merge(
-                ClusterThreads.sharers(w),
-                w.slots() - free.getOrDefault(w.owner().workerId(), 0),
-                Integer::sum));
+    workers.forEach(w ->
+        busy.merge(
+            ClusterThreads.sharers(w),
+            w.slots() - free.getOrDefault(w.owner().workerId(), 0),
+            Integer::sum));
     return busy;
   }
 

@@ -125,7 +125,7 @@ public final class RunScheduler {
             continuedEpoch);
     List<Integer> partitions = attempt.worker().partitions();
     int partition = partitions.get((int) Math.floorMod(openedAt, (long) partitions.size()));
-    var unused =
+    var _ =
         tasks
             .send(partition, task)
             .whenComplete((sent, failure) -> logSent(attempt, partition, failure));

@@ -41,15 +41,14 @@ public final class ProbeScheduler {
     sentAt = now;
     number++;
     onSend.accept(number);
-    var unused =
+    var _ =
         sender
             .send(masterId, number, appliedOffset)
-            .whenComplete(
-                (sent, failure) -> {
-                  inFlight = false;
-                  if (failure != null) {
-                    LOG.atWarn().log("A probe was not sent: {}", failure.getMessage());
-                  }
-                });
+            .whenComplete((sent, failure) -> {
+              inFlight = false;
+              if (failure != null) {
+                LOG.atWarn().log("A probe was not sent: {}", failure.getMessage());
+              }
+            });
   }
 }

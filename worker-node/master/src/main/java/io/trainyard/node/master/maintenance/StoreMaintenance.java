@@ -43,7 +43,7 @@ public final class StoreMaintenance implements AutoCloseable {
     Duration collectionInterval =
         Collections.min(List.of(COLLECTION_INTERVAL, deletedRunRetention.dividedBy(2)));
     repeat(thread, REPAIR_INTERVAL, REPAIR_INTERVAL, replicaRepair);
-    var unused =
+    var _ =
         thread.schedule(
             new CoalescingTask(thread, collector::tick)::runNow,
             EARLY_DELAY.toMillis(),

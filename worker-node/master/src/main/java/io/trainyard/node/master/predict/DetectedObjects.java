@@ -36,10 +36,8 @@ final class DetectedObjects {
         ClassBox.inside(place, ClassBox.ofOutputs(outputs)).stream()
             .map(box -> box.with(rounded(box.bounds().mapped(place, pixels))))
             .filter(box -> box.bounds().area() > 0)
-            .map(
-                box ->
-                    ObjectBox.of(
-                        model.labels().get(box.classIndex()), box.probability(), box.bounds()))
+            .map(box ->
+                ObjectBox.of(model.labels().get(box.classIndex()), box.probability(), box.bounds()))
             .toList();
     double own = BoxThreshold.of(model.calibration());
     return new PredictedObjects(boxes, PredictedObjects.MIN_THRESHOLD, own)

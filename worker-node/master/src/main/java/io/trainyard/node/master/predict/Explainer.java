@@ -142,12 +142,11 @@ final class Explainer {
     return answer.classes().stream()
         .filter(known -> label == null || known.label().equals(label))
         .findFirst()
-        .orElseThrow(
-            () ->
-                TrainyardException.ofField(
-                    ErrorCode.INVALID_REQUEST,
-                    "label",
-                    "The model has no class or tag with this name."))
+        .orElseThrow(() ->
+            TrainyardException.ofField(
+                ErrorCode.INVALID_REQUEST,
+                "label",
+                "The model has no class or tag with this name."))
         .index();
   }
 

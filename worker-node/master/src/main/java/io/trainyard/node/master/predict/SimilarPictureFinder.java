@@ -39,23 +39,20 @@ record SimilarPictureFinder(DatasetManifest manifest, Embedding embedding, TestD
       }
     }
     return nearest.stream()
-        .map(
-            candidate ->
-                new AssessedItem.Place(
-                    candidate.split().name().toLowerCase(Locale.ROOT), candidate.index(), null))
+        .map(candidate ->
+            new AssessedItem.Place(
+                candidate.split().name().toLowerCase(Locale.ROOT), candidate.index(), null))
         .toList();
   }
 
   private Stream<Candidate> candidates(EncodingJob job, float[] wanted) {
     return stored.embeddings(manifest, embedding, job).stream()
-        .flatMap(
-            chunk ->
-                IntStream.range(0, chunk.items())
-                    .mapToObj(
-                        i ->
-                            new Candidate(
-                                job.split(),
-                                job.position() + i,
-                                Vectors.squaredDistance(wanted, chunk.content(i).numbers(), 0))));
+        .flatMap(chunk ->
+            IntStream.range(0, chunk.items())
+                .mapToObj(i ->
+                    new Candidate(
+                        job.split(),
+                        job.position() + i,
+                        Vectors.squaredDistance(wanted, chunk.content(i).numbers(), 0))));
   }
 }

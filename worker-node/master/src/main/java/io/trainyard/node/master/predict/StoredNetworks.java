@@ -52,13 +52,12 @@ final class StoredNetworks {
     if (known != null) {
       return opened(file, known, true);
     }
-    return onNativeThread(
-        () -> {
-          Optional<OpenModel> found = tryOpen(file);
-          return found.isPresent()
-              ? found.get()
-              : tryOpen(newest.get()).orElseThrow(() -> ModelFileReference.missingFile(file.run()));
-        });
+    return onNativeThread(() -> {
+      Optional<OpenModel> found = tryOpen(file);
+      return found.isPresent()
+          ? found.get()
+          : tryOpen(newest.get()).orElseThrow(() -> ModelFileReference.missingFile(file.run()));
+    });
   }
 
   /** What a model says about an item; {@code judgement} is null if it has no such test. */
@@ -102,12 +101,11 @@ final class StoredNetworks {
     if (model.inHeap() != null) {
       return work.apply(model.inHeap());
     }
-    return onNativeThread(
-        () ->
-            // Predictions with other models may have removed it from memory.
-            work.apply(
-                load(model.file())
-                    .orElseThrow(() -> ModelFileReference.missingFile(model.file().run()))));
+    return onNativeThread(() ->
+        // Predictions with other models may have removed it from memory.
+        work.apply(
+            load(model.file())
+                .orElseThrow(() -> ModelFileReference.missingFile(model.file().run()))));
   }
 
   private Optional<OpenModel> tryOpen(ModelFileReference file) throws IOException {

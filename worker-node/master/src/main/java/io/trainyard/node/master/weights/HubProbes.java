@@ -45,12 +45,11 @@ final class HubProbes {
     return recentProbe(encoder, missing)
         .failure()
         .filter(failure -> failure.obstacle() != Obstacle.OTHER)
-        .flatMap(
-            failure ->
-                // A partial download shows that the hub was reachable, so the outage may be short.
-                failure.obstacle() == Obstacle.NO_ANSWER || finder.hasPart(missing)
-                    ? noWayWithin(FETCH_LIFETIME, lastFetch)
-                    : Optional.of(failure.sentence(encoder)));
+        .flatMap(failure ->
+            // A partial download shows that the hub was reachable, so the outage may be short.
+            failure.obstacle() == Obstacle.NO_ANSWER || finder.hasPart(missing)
+                ? noWayWithin(FETCH_LIFETIME, lastFetch)
+                : Optional.of(failure.sentence(encoder)));
   }
 
   private static Optional<String> noWayWithin(Duration time, Optional<WeightsFetch> fetch) {

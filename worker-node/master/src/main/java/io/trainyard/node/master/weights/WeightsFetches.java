@@ -73,12 +73,11 @@ final class WeightsFetches implements WeightsReadiness {
             last == null ? new Object() : last.lock(),
             last != null && last.fetch().status() instanceof Status.Stored);
     latest.put(encoder, next);
-    background.execute(
-        () -> {
-          synchronized (next.lock()) {
-            next.fetch().run(files.apply(encoder));
-          }
-        });
+    background.execute(() -> {
+      synchronized (next.lock()) {
+        next.fetch().run(files.apply(encoder));
+      }
+    });
     return next;
   }
 

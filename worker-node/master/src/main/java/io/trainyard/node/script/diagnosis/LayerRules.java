@@ -64,16 +64,15 @@ record LayerRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figure
           new NetworkSample(
               Math.min(Integer.MAX_VALUE, measured.iteration()),
               measured.sample().layers().stream()
-                  .map(
-                      it ->
-                          new LayerStatistics(
-                              it.layer(),
-                              comparable.contains(it.layer()) ? finite(it.gradient()) : null,
-                              it.gradient() == null ? null : finite(it.updateRatio()),
-                              null,
-                              null,
-                              finite(it.deadShare()),
-                              null))
+                  .map(it ->
+                      new LayerStatistics(
+                          it.layer(),
+                          comparable.contains(it.layer()) ? finite(it.gradient()) : null,
+                          it.gradient() == null ? null : finite(it.updateRatio()),
+                          null,
+                          null,
+                          finite(it.deadShare()),
+                          null))
                   .toList()));
     }
     return figures;
@@ -95,25 +94,21 @@ record LayerRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figure
   private Optional<Finding> idle(Predicate<IdleLayer> suspect) {
     return evidence
         .confirmed(it -> it.step().stepped())
-        .flatMap(
-            latest -> {
-              List<IdleLayer> idle =
-                  latest.step().idle().stream()
-                      .filter(it -> suspect.test(it) && IDLE.containsKey(it.reason()))
-                      .filter(
-                          it -> evidence.recent().stream().allMatch(each -> isIdleInUse(each, it)))
-                      .toList();
-              return idle.stream()
-                  .findFirst()
-                  .map(
-                      first ->
-                          latest.found(
-                              Objects.requireNonNull(IDLE.get(first.reason())),
-                              first.layer(),
-                              idle.stream().filter(it -> it.reason().equals(first.reason())).count()
-                                  - 1,
-                              first.initialWeights() ? 1 : 0));
-            });
+        .flatMap(latest -> {
+          List<IdleLayer> idle =
+              latest.step().idle().stream()
+                  .filter(it -> suspect.test(it) && IDLE.containsKey(it.reason()))
+                  .filter(it -> evidence.recent().stream().allMatch(each -> isIdleInUse(each, it)))
+                  .toList();
+          return idle.stream()
+              .findFirst()
+              .map(first ->
+                  latest.found(
+                      Objects.requireNonNull(IDLE.get(first.reason())),
+                      first.layer(),
+                      idle.stream().filter(it -> it.reason().equals(first.reason())).count() - 1,
+                      first.initialWeights() ? 1 : 0));
+        });
   }
 
   /** A spare head is never called. Of a compiled model, no call is known. */
@@ -131,26 +126,24 @@ record LayerRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figure
   /** After the first such batch all weights are NaN, so the first one counts. */
   Optional<Finding> inputsNotFinite() {
     return evidence.measurements().stream()
-        .flatMap(
-            it ->
-                Stream.ofNullable(it.step().input())
-                    .filter(input -> !Double.isFinite(input.mean()))
-                    .map(input -> it.found(FindingCode.SCRIPT_INPUTS_NOT_FINITE, input.layer())))
+        .flatMap(it ->
+            Stream.ofNullable(it.step().input())
+                .filter(input -> !Double.isFinite(input.mean()))
+                .map(input -> it.found(FindingCode.SCRIPT_INPUTS_NOT_FINITE, input.layer())))
         .findFirst();
   }
 
   Optional<Finding> unscaledInputs() {
     return evidence
         .confirmed(it -> isUnscaled(it.step().input()))
-        .map(
-            it -> {
-              ScriptStep.Input input = Objects.requireNonNull(it.step().input());
-              return it.found(
-                  FindingCode.SCRIPT_INPUTS_UNSCALED,
-                  input.layer(),
-                  rounded(input.mean()),
-                  rounded(input.deviation()));
-            });
+        .map(it -> {
+          ScriptStep.Input input = Objects.requireNonNull(it.step().input());
+          return it.found(
+              FindingCode.SCRIPT_INPUTS_UNSCALED,
+              input.layer(),
+              rounded(input.mean()),
+              rounded(input.deviation()));
+        });
   }
 
   /** A normalisation in or right after the first layer takes the scale away. */
@@ -169,19 +162,16 @@ record LayerRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figure
     return figures
         .mostDead()
         .filter(dead -> dead.value() >= MOSTLY_DEAD && level.staysAbove(PARTLY_LEARNED))
-        .flatMap(
-            dead ->
-                evidence
-                    .confirmed(
-                        it ->
-                            it.layer(dead.layer()).map(LayerStatistics::deadShare).orElse(0.0)
-                                >= MOSTLY_DEAD)
-                    .map(
-                        it ->
-                            it.found(
-                                FindingCode.SCRIPT_DEAD_UNITS,
-                                dead.layer(),
-                                (int) Math.round(100 * dead.value()))));
+        .flatMap(dead ->
+            evidence
+                .confirmed(it ->
+                    it.layer(dead.layer()).map(LayerStatistics::deadShare).orElse(0.0)
+                        >= MOSTLY_DEAD)
+                .map(it ->
+                    it.found(
+                        FindingCode.SCRIPT_DEAD_UNITS,
+                        dead.layer(),
+                        (int) Math.round(100 * dead.value()))));
   }
 
   /** The layers of any network can have unlike gradients, so the loss must show harm. */
@@ -192,13 +182,11 @@ record LayerRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figure
     return figures
         .typicalShrinkage()
         .filter(it -> it.factor() >= VANISHING && Double.isFinite(it.factor()))
-        .filter(
-            it ->
-                level.staysAbove(
-                    saturates || it.factor() >= VANISHED ? PARTLY_LEARNED : LossLevel.STUCK))
-        .map(
-            it ->
-                FindingCode.SCRIPT_VANISHING_GRADIENTS.with(
-                    Remedy.none(), it.iteration(), it.first(), it.last(), rounded(it.factor())));
+        .filter(it ->
+            level.staysAbove(
+                saturates || it.factor() >= VANISHED ? PARTLY_LEARNED : LossLevel.STUCK))
+        .map(it ->
+            FindingCode.SCRIPT_VANISHING_GRADIENTS.with(
+                Remedy.none(), it.iteration(), it.first(), it.last(), rounded(it.factor())));
   }
 }

@@ -19,22 +19,19 @@ record LoopRules(ScriptEvidence evidence) {
     return evidence
         .confirmed(
             it -> it.step().stepped() && it.step().backwardPasses() == 0 && hasNoGradient(it))
-        .or(
-            () ->
-                evidence
-                    .latest()
-                    .filter(
-                        it ->
-                            isWithoutStep(it)
-                                && it.step().backwardPasses() == 0
-                                && it.step().forwardPasses() >= MIN_PASSES))
+        .or(() ->
+            evidence
+                .latest()
+                .filter(it ->
+                    isWithoutStep(it)
+                        && it.step().backwardPasses() == 0
+                        && it.step().forwardPasses() >= MIN_PASSES))
         .map(it -> it.found(FindingCode.SCRIPT_NO_BACKWARD))
         .or(this::noStep)
-        .or(
-            () ->
-                evidence
-                    .confirmed(it -> it.step().gradientsLost())
-                    .map(it -> it.found(FindingCode.SCRIPT_GRADIENTS_LOST)));
+        .or(() ->
+            evidence
+                .confirmed(it -> it.step().gradientsLost())
+                .map(it -> it.found(FindingCode.SCRIPT_GRADIENTS_LOST)));
   }
 
   private static boolean hasNoGradient(Measurement measured) {
@@ -51,30 +48,27 @@ record LoopRules(ScriptEvidence evidence) {
     return evidence
         .latest()
         .filter(LoopRules::isWithoutStep)
-        .filter(
-            it ->
-                it.step().freshPasses() >= MIN_PASSES
-                    || it.step().backwardPasses() >= MAX_ACCUMULATED
-                    || (evidence.ended() && it.iteration() >= MIN_PASSES))
-        .map(
-            it ->
-                it.found(
-                    FindingCode.SCRIPT_NO_STEP,
-                    evidence.measurements().stream()
-                        .filter(LoopRules::isWithoutStep)
-                        .mapToLong(each -> each.step().backwardPasses())
-                        .sum()));
+        .filter(it ->
+            it.step().freshPasses() >= MIN_PASSES
+                || it.step().backwardPasses() >= MAX_ACCUMULATED
+                || (evidence.ended() && it.iteration() >= MIN_PASSES))
+        .map(it ->
+            it.found(
+                FindingCode.SCRIPT_NO_STEP,
+                evidence.measurements().stream()
+                    .filter(LoopRules::isWithoutStep)
+                    .mapToLong(each -> each.step().backwardPasses())
+                    .sum()));
   }
 
   /** An optimizer that has none of the parameters cannot clear their gradients either. */
   Optional<Finding> noZeroGrad() {
     return evidence
-        .confirmed(
-            it ->
-                it.step().backwardPasses() > 0
-                    && it.step().freshPasses() == 0
-                    && it.step().stepped()
-                    && it.changesWeights())
+        .confirmed(it ->
+            it.step().backwardPasses() > 0
+                && it.step().freshPasses() == 0
+                && it.step().stepped()
+                && it.changesWeights())
         .map(it -> it.found(FindingCode.SCRIPT_NO_ZERO_GRAD));
   }
 
@@ -87,23 +81,20 @@ record LoopRules(ScriptEvidence evidence) {
 
   private static Optional<Integer> misfit(Measurement measured) {
     return Optional.ofNullable(measured.step().output())
-        .map(
-            output ->
-                switch (output.function() + " " + output.loss()) {
-                  case "softmax cross_entropy" -> 0;
-                  case "sigmoid cross_entropy" -> 1;
-                  case "sigmoid binary_cross_entropy" -> 2;
-                  default -> Objects.equals(output.logProbabilities(), false) ? 3 : -1;
-                })
+        .map(output ->
+            switch (output.function() + " " + output.loss()) {
+              case "softmax cross_entropy" -> 0;
+              case "sigmoid cross_entropy" -> 1;
+              case "sigmoid binary_cross_entropy" -> 2;
+              default -> Objects.equals(output.logProbabilities(), false) ? 3 : -1;
+            })
         .filter(kind -> kind >= 0);
   }
 
   Optional<Finding> evalMode() {
     return evidence
         .confirmed(it -> it.step().evaluating() != null)
-        .map(
-            it ->
-                it.found(
-                    FindingCode.SCRIPT_EVAL_MODE, Objects.requireNonNull(it.step().evaluating())));
+        .map(it ->
+            it.found(FindingCode.SCRIPT_EVAL_MODE, Objects.requireNonNull(it.step().evaluating())));
   }
 }

@@ -50,17 +50,14 @@ record RateRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figures
     return figures
         .largestStep()
         .filter(step -> step.value() >= LARGE_STEP)
-        .filter(
-            step ->
-                harmed
-                    || level.staysAbove(
-                        step.value() >= HUGE_STEP ? PARTLY_LEARNED : LossLevel.STUCK))
-        .flatMap(
-            step ->
-                finding(
-                    FindingCode.SCRIPT_RATE_TOO_HIGH,
-                    step,
-                    rate -> rate >= UNUSUAL_RATE * USUAL_ADAPTIVE_RATE));
+        .filter(step ->
+            harmed
+                || level.staysAbove(step.value() >= HUGE_STEP ? PARTLY_LEARNED : LossLevel.STUCK))
+        .flatMap(step ->
+            finding(
+                FindingCode.SCRIPT_RATE_TOO_HIGH,
+                step,
+                rate -> rate >= UNUSUAL_RATE * USUAL_ADAPTIVE_RATE));
   }
 
   /** Adam's steps do not shrink with the gradient, so a stuck network needs less to blame it. */
@@ -71,20 +68,17 @@ record RateRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figures
         .filter(step -> level.staysAbove(LossLevel.POOR) && !isWarmingUp())
         .filter(
             step -> step.value() < (stuck ? UNUSUAL_RATE : 1) * LayerStatistics.LOWEST_USUAL_UPDATE)
-        .flatMap(
-            step ->
-                finding(
-                    FindingCode.SCRIPT_RATE_TOO_LOW,
-                    step,
-                    rate -> UNUSUAL_RATE * rate <= USUAL_ADAPTIVE_RATE));
+        .flatMap(step ->
+            finding(
+                FindingCode.SCRIPT_RATE_TOO_LOW,
+                step,
+                rate -> UNUSUAL_RATE * rate <= USUAL_ADAPTIVE_RATE));
   }
 
   /** A warmup that has lasted until the end was too long. */
   boolean isWarmingUp() {
     List<Double> rates = List.copyOf(rates().values());
-    return !evidence.ended()
-        && rates.size() > 1
-        && rates.get(rates.size() - 1) > rates.get(rates.size() - 2);
+    return !evidence.ended() && rates.size() > 1 && rates.getLast() > rates.get(rates.size() - 2);
   }
 
   /** The rate must have been negligible for at least half of the training so far. */
@@ -94,32 +88,28 @@ record RateRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figures
     return rates.descendingMap().entrySet().stream()
         .takeWhile(it -> it.getValue() < DECAYED * highest)
         .reduce((later, earlier) -> earlier)
-        .filter(
-            since ->
-                since.getKey() - rates.firstKey() <= rates.lastKey() - since.getKey()
-                    && level.staysAbove(LEARNED))
-        .map(
-            since ->
-                FindingCode.SCRIPT_RATE_DECAYED.with(
-                    Remedy.none(), since.getKey(), rounded(since.getValue()), rounded(highest)));
+        .filter(since ->
+            since.getKey() - rates.firstKey() <= rates.lastKey() - since.getKey()
+                && level.staysAbove(LEARNED))
+        .map(since ->
+            FindingCode.SCRIPT_RATE_DECAYED.with(
+                Remedy.none(), since.getKey(), rounded(since.getValue()), rounded(highest)));
   }
 
   private NavigableMap<Long, Double> rates() {
     NavigableMap<Long, Double> rates = new TreeMap<>();
     evidence
         .measurements()
-        .forEach(
-            it ->
-                Optional.ofNullable(it.learningRate())
-                    .ifPresent(rate -> rates.put(it.iteration(), rate)));
+        .forEach(it ->
+            Optional.ofNullable(it.learningRate())
+                .ifPresent(rate -> rates.put(it.iteration(), rate)));
     evidence.series().curves().stream()
         .filter(it -> RATE_NAME.matcher(it.name()).matches())
         .findFirst()
         .filter(any -> rates.isEmpty())
-        .ifPresent(
-            it ->
-                IntStream.range(0, it.steps().size())
-                    .forEach(i -> rates.put(it.steps().get(i), it.values().get(i))));
+        .ifPresent(it ->
+            IntStream.range(0, it.steps().size())
+                .forEach(i -> rates.put(it.steps().get(i), it.values().get(i))));
     rates.values().removeIf(rate -> !Double.isFinite(rate));
     return rates;
   }
@@ -136,15 +126,14 @@ record RateRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figures
       FindingCode code, Figure step, Predicate<Double> unusualForAdam) {
     return Optional.ofNullable(rates().get((long) step.iteration()))
         .filter(rate -> !isAdaptive() || unusualForAdam.test(rate))
-        .map(
-            rate ->
-                code.with(
-                    Remedy.none(),
-                    step.iteration(),
-                    step.layer(),
-                    rounded(step.value()),
-                    rate,
-                    advised(rate, step.value())));
+        .map(rate ->
+            code.with(
+                Remedy.none(),
+                step.iteration(),
+                step.layer(),
+                rounded(step.value()),
+                rate,
+                advised(rate, step.value())));
   }
 
   /**

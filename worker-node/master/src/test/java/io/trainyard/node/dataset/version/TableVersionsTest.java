@@ -53,11 +53,10 @@ class TableVersionsTest extends VersionsFixture {
 
     assertThat(labels(second)).isEqualTo(expected);
     assertThat(changes()).isEqualTo(new VersionChanges(1, 1, 1, 0, 0, Map.of(), null));
-    second.forEachOrigin(
-        (at, origin) -> {
-          assertThat(second.history().confirmedAt(at)).isEqualTo(origin.line() <= 3);
-          assertThat(origin.cells()).endsWith(second.label(at));
-        });
+    second.forEachOrigin((at, origin) -> {
+      assertThat(second.history().confirmedAt(at)).isEqualTo(origin.line() <= 3);
+      assertThat(origin.cells()).endsWith(second.label(at));
+    });
   }
 
   @Test
@@ -242,28 +241,26 @@ class TableVersionsTest extends VersionsFixture {
       Map<Long, Correction> corrections = new HashMap<>();
       random
           .longs(8, 0, before.manifest().training().items())
-          .forEach(
-              index ->
-                  corrections.put(
+          .forEach(index ->
+              corrections.put(
+                  index,
+                  new Correction(
+                      "training",
                       index,
-                      new Correction(
-                          "training",
-                          index,
-                          null,
-                          null,
-                          random.nextBoolean() ? "leaveOut" : "label",
-                          "c" + random.nextInt(4))));
+                      null,
+                      null,
+                      random.nextBoolean() ? "leaveOut" : "label",
+                      "c" + random.nextInt(4))));
       List<Addition> rows =
           random
               .ints(6)
-              .mapToObj(
-                  x ->
-                      new Addition(
-                          null,
-                          null,
-                          Map.of("x", String.valueOf(x % 9000 / 101.0), "y", "1"),
-                          null,
-                          "bee"))
+              .mapToObj(x ->
+                  new Addition(
+                      null,
+                      null,
+                      Map.of("x", String.valueOf(x % 9000 / 101.0), "y", "1"),
+                      null,
+                      "bee"))
               .toList();
       VersionRequest request =
           new VersionRequest(List.copyOf(corrections.values()), null, rows, null, null);

@@ -314,14 +314,13 @@ class ImprovementFinderTest {
     return new StoredPredictions(
         ScoreMetric.ACCURACY,
         IntStream.range(0, ITEMS)
-            .mapToObj(
-                at ->
-                    new Entry(
-                        at,
-                        at,
-                        List.of((double) label.applyAsInt(at)),
-                        List.of((double) answer.applyAsInt(at)),
-                        null))
+            .mapToObj(at ->
+                new Entry(
+                    at,
+                    at,
+                    List.of((double) label.applyAsInt(at)),
+                    List.of((double) answer.applyAsInt(at)),
+                    null))
             .toList());
   }
 

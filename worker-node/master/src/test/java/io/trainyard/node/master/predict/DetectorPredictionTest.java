@@ -118,11 +118,10 @@ class DetectorPredictionTest {
         .running("run", owner)
         .then(new JournalEvent.Succeeded("run", 1, owner, SmallModel.result("model", file.length)));
     StoredModelLoader loader =
-        new StoredModelLoader(
-            (id, out) -> {
-              out.write(file);
-              return true;
-            });
+        new StoredModelLoader((id, out) -> {
+          out.write(file);
+          return true;
+        });
     return new PredictionService(
         scenario::registry,
         loader,

@@ -53,11 +53,10 @@ class EncodedPredictionTest implements TestData {
         .running("run", owner)
         .then(new JournalEvent.Succeeded("run", 1, owner, SmallModel.result("model", file.length)));
     StoredModelLoader loader =
-        new StoredModelLoader(
-            (id, out) -> {
-              out.write(file);
-              return true;
-            });
+        new StoredModelLoader((id, out) -> {
+          out.write(file);
+          return true;
+        });
     service =
         new PredictionService(
             scenario::registry,

@@ -292,10 +292,9 @@ class ExplainerTest {
   }
 
   private static Embedder withoutWeights(Embedding words) throws IOException {
-    return words.open(
-        file -> {
-          throw new IOException("hashed words need no weights");
-        });
+    return words.open(file -> {
+      throw new IOException("hashed words need no weights");
+    });
   }
 
   private PredictionService serve(byte[] model) {
@@ -317,11 +316,10 @@ class ExplainerTest {
         .then(
             new JournalEvent.Succeeded("run", 1, owner, SmallModel.result("model", model.length)));
     StoredModelLoader loader =
-        new StoredModelLoader(
-            (id, out) -> {
-              out.write(model);
-              return true;
-            });
+        new StoredModelLoader((id, out) -> {
+          out.write(model);
+          return true;
+        });
     return new PredictionService(
         scenario::registry,
         loader,

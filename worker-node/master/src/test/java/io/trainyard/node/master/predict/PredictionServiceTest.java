@@ -84,15 +84,14 @@ class PredictionServiceTest {
   private final PredictionService predictionService =
       new PredictionService(
           scenario::registry,
-          new StoredModelLoader(
-              (id, out) -> {
-                read.add(id);
-                byte[] file = files.get(id);
-                if (file != null) {
-                  out.write(file);
-                }
-                return file != null;
-              }),
+          new StoredModelLoader((id, out) -> {
+            read.add(id);
+            byte[] file = files.get(id);
+            if (file != null) {
+              out.write(file);
+            }
+            return file != null;
+          }),
           new FakeEncoder().loaded,
           id -> MANIFEST,
           manifest -> testData.stream(),

@@ -86,11 +86,10 @@ class TablePredictionTest {
   private final PredictionService predictionService =
       new PredictionService(
           scenario::registry,
-          new StoredModelLoader(
-              (id, out) -> {
-                out.write(file);
-                return true;
-              }),
+          new StoredModelLoader((id, out) -> {
+            out.write(file);
+            return true;
+          }),
           new FakeEncoder().loaded,
           this::manifestOfReleasedVersion,
           manifest -> Stream.empty(),
@@ -285,11 +284,10 @@ class TablePredictionTest {
     assertThat(rows)
         .extracting(row -> row.error() != null)
         .containsExactly(false, false, true, true);
-    assertThatThrownBy(
-            () ->
-                predictionService
-                    .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null, null))
-                    .predict("run-a", new Item.Row(Map.of("age", 22))))
+    assertThatThrownBy(() ->
+            predictionService
+                .reading(new Predictor.RowOptions(true, DateOrder.AS_TRAINED, null, null))
+                .predict("run-a", new Item.Row(Map.of("age", 22))))
         .hasMessageStartingWith("Refused in strict mode: There is no column sex");
   }
 

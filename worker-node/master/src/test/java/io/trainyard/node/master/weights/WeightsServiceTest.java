@@ -74,14 +74,13 @@ class WeightsServiceTest {
 
   @Test
   void takesTheNewestRevisionFromAMirrorThatHasNoOther() {
-    hub.answers(
-        exchange -> {
-          if (exchange.request().contains("/resolve/main/")) {
-            exchange.send(BYTES);
-          } else {
-            exchange.status(404);
-          }
-        });
+    hub.answers(exchange -> {
+      if (exchange.request().contains("/resolve/main/")) {
+        exchange.send(BYTES);
+      } else {
+        exchange.status(404);
+      }
+    });
 
     assertThat(service.whyUnavailable(ENCODER)).isEmpty();
     assertThat(fetched().state()).isEqualTo(State.STORED);
@@ -324,11 +323,10 @@ class WeightsServiceTest {
   }
 
   private Thread stalledDownload() {
-    hub.answers(
-        exchange -> {
-          exchange.send(BYTES, 1000);
-          exchange.stall();
-        });
+    hub.answers(exchange -> {
+      exchange.send(BYTES, 1000);
+      exchange.stall();
+    });
     service.fetch(ENCODER);
     Thread download = DaemonThreads.unstarted("download", background.remove());
     download.start();

@@ -94,18 +94,17 @@ class ScriptDiagnosisTest {
       Stream.of(rate).filter(any -> logsRate).forEach(it -> curves.add(curve("lr-Adam", it, 10)));
       List<LayerView> layers =
           IntStream.range(0, 5)
-              .mapToObj(
-                  i ->
-                      new LayerView(
-                          "fc" + i,
-                          i == 1 ? secondKind : "dense",
-                          "",
-                          null,
-                          null,
-                          false,
-                          List.of(8),
-                          72,
-                          64))
+              .mapToObj(i ->
+                  new LayerView(
+                      "fc" + i,
+                      i == 1 ? secondKind : "dense",
+                      "",
+                      null,
+                      null,
+                      false,
+                      List.of(8),
+                      72,
+                      64))
               .toList();
       return ScriptDiagnosis.of(
           new ScriptEvidence(
@@ -124,16 +123,15 @@ class ScriptDiagnosisTest {
     private Measurement measurement(long at) {
       List<LayerStatistics> layers =
           IntStream.range(0, 5)
-              .mapToObj(
-                  i ->
-                      new LayerStatistics(
-                          "fc" + i,
-                          i == 0 ? gradient / shrinkage : gradient,
-                          i == 0 && !idle.isEmpty() ? 0 : update,
-                          0.0,
-                          i > 0 || firstIsCalled ? 1.0 : null,
-                          i == 2 ? dead : 0,
-                          null))
+              .mapToObj(i ->
+                  new LayerStatistics(
+                      "fc" + i,
+                      i == 0 ? gradient / shrinkage : gradient,
+                      i == 0 && !idle.isEmpty() ? 0 : update,
+                      0.0,
+                      i > 0 || firstIsCalled ? 1.0 : null,
+                      i == 2 ? dead : 0,
+                      null))
               .toList();
       return new Measurement(
           new NetworkSample(at, layers),
@@ -185,13 +183,12 @@ class ScriptDiagnosisTest {
   @Test
   void aMissingStepIsToldFromUpdatesByHandAndLongAccumulation() {
     Script script =
-        script(
-            it -> {
-              it.stepped = false;
-              it.ended = false;
-              it.backward = 32;
-              it.fresh = 32;
-            });
+        script(it -> {
+          it.stepped = false;
+          it.ended = false;
+          it.backward = 32;
+          it.fresh = 32;
+        });
     script.gets();
     script.with(it -> it.update = 0).gets(SCRIPT_NO_STEP);
     script.with(it -> it.fresh = 1).gets();
@@ -324,25 +321,22 @@ class ScriptDiagnosisTest {
     for (int i = 0; i < 300; i++) {
       double[] drawn = random.ints(10, 0, odd.length).mapToDouble(at -> odd[at]).toArray();
       Script script =
-          script(
-              it -> {
-                it.steps = random.nextInt(400);
-                it.optimizer = random.nextBoolean() ? "SGD" : "Adam";
-                it.loss = step -> drawn[step < 20 ? 0 : 1];
-                it.validation = step -> drawn[step < 20 ? 2 : 3];
-                it.rate = step -> drawn[step < 20 ? 4 : 5];
-                it.update = drawn[6];
-                it.shrinkage = drawn[7];
-                it.dead = drawn[8];
-                it.input = new Input("fc0", 0, drawn[9]);
-              });
+          script(it -> {
+            it.steps = random.nextInt(400);
+            it.optimizer = random.nextBoolean() ? "SGD" : "Adam";
+            it.loss = step -> drawn[step < 20 ? 0 : 1];
+            it.validation = step -> drawn[step < 20 ? 2 : 3];
+            it.rate = step -> drawn[step < 20 ? 4 : 5];
+            it.update = drawn[6];
+            it.shrinkage = drawn[7];
+            it.dead = drawn[8];
+            it.input = new Input("fc0", 0, drawn[9]);
+          });
 
       assertThat(script.findings())
-          .allSatisfy(
-              finding ->
-                  assertThat(finding.values())
-                      .noneMatch(
-                          value -> value instanceof Double number && !Double.isFinite(number)));
+          .allSatisfy(finding ->
+              assertThat(finding.values())
+                  .noneMatch(value -> value instanceof Double number && !Double.isFinite(number)));
     }
   }
 }

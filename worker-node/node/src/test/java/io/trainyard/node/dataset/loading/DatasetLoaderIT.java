@@ -122,14 +122,13 @@ class DatasetLoaderIT {
     assertThat(progress).hasSize(chunks).last().isEqualTo(chunks);
     assertThat(first.reads().misses()).isEqualTo(chunks);
     org.awaitility.Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        source
-                            .load(id, (done, total) -> {}, ChunkReadRetryPolicy.NO_RETRY)
-                            .reads()
-                            .hits())
-                    .isEqualTo(chunks));
+        .untilAsserted(() ->
+            assertThat(
+                    source
+                        .load(id, (done, total) -> {}, ChunkReadRetryPolicy.NO_RETRY)
+                        .reads()
+                        .hits())
+                .isEqualTo(chunks));
   }
 
   @Test
@@ -224,14 +223,13 @@ class DatasetLoaderIT {
 
   @Test
   void anExceptionFromTheListenerEndsTheLoading() {
-    assertThatThrownBy(
-            () ->
-                source.load(
-                    id,
-                    (chunks, total) -> {
-                      throw new IllegalStateException("cancelled");
-                    },
-                    ChunkReadRetryPolicy.NO_RETRY))
+    assertThatThrownBy(() ->
+            source.load(
+                id,
+                (chunks, total) -> {
+                  throw new IllegalStateException("cancelled");
+                },
+                ChunkReadRetryPolicy.NO_RETRY))
         .hasMessage("cancelled");
   }
 

@@ -74,13 +74,11 @@ class DatasetVersionsIT extends DatasetsServiceFixture {
 
     List<CompletableFuture<Object>> both =
         Stream.of(1, 2)
-            .map(
-                index ->
-                    CompletableFuture.<Object>supplyAsync(
-                            () -> leaveOut("d@1", index, null), task -> new Thread(task).start())
-                        .exceptionally(
-                            e ->
-                                ((TrainyardException) Objects.requireNonNull(e.getCause())).code()))
+            .map(index ->
+                CompletableFuture.<Object>supplyAsync(
+                        () -> leaveOut("d@1", index, null), task -> new Thread(task).start())
+                    .exceptionally(
+                        e -> ((TrainyardException) Objects.requireNonNull(e.getCause())).code()))
             .toList();
     List<Object> results = both.stream().map(CompletableFuture::join).toList();
 

@@ -186,11 +186,10 @@ class MarkedCellsTest {
         .running("run", owner)
         .then(new JournalEvent.Succeeded("run", 1, owner, SmallModel.result("id", stored.length)));
     StoredModelLoader loader =
-        new StoredModelLoader(
-            (id, out) -> {
-              out.write(stored);
-              return true;
-            });
+        new StoredModelLoader((id, out) -> {
+          out.write(stored);
+          return true;
+        });
     return new PredictionService(
         scenario::registry,
         loader,

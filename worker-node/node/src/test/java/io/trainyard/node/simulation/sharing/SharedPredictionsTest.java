@@ -64,14 +64,13 @@ class SharedPredictionsTest {
     run.test = Examples.mixed(1_200, SharedRun.PART_SIZE);
     List<MessageEnvelope> damaged = new ArrayList<>();
     guest.damage =
-        Optional.of(
-            envelope -> {
-              if (!(envelope.message() instanceof HelperMessage.Predictions)) {
-                return envelope;
-              }
-              damaged.add(envelope);
-              return new MessageEnvelope(envelope.message(), damage(envelope.payload(), fault));
-            });
+        Optional.of(envelope -> {
+          if (!(envelope.message() instanceof HelperMessage.Predictions)) {
+            return envelope;
+          }
+          damaged.add(envelope);
+          return new MessageEnvelope(envelope.message(), damage(envelope.payload(), fault));
+        });
 
     TrainingOutcome.Finished end = run.finish();
 

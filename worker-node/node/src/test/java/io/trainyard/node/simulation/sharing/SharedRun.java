@@ -150,14 +150,13 @@ final class SharedRun {
   private void startAttempt() {
     outcome = null;
     ExchangeKeys keys = new ExchangeKeys("run", ++attempt);
-    owner.thread.execute(
-        () -> {
-          try {
-            outcome = runAttempt(job(), keys, redis.connect(owner));
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    owner.thread.execute(() -> {
+      try {
+        outcome = runAttempt(job(), keys, redis.connect(owner));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   private TrainingJob job() {

@@ -24,11 +24,10 @@ class EngineTrainingBackendTest {
         folder,
         (resources, datasets) -> {
           try (var backend = new EngineTrainingBackend(resources, engine, worker -> true)) {
-            backend.help(
-                current -> {
-                  asked.set(true);
-                  return Optional.of(run);
-                });
+            backend.help(current -> {
+              asked.set(true);
+              return Optional.of(run);
+            });
           }
         });
 

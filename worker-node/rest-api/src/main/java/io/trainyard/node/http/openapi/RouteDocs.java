@@ -129,10 +129,8 @@ public final class RouteDocs {
   private static String withPartials(String name) {
     return PARTIAL
         .matcher(text(name))
-        .replaceAll(
-            tag ->
-                Matcher.quoteReplacement(
-                    text("shared/" + tag.group(2)).indent(tag.group(1).length())));
+        .replaceAll(tag ->
+            Matcher.quoteReplacement(text("shared/" + tag.group(2)).indent(tag.group(1).length())));
   }
 
   private static String text(String name) {

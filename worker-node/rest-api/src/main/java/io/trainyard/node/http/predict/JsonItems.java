@@ -54,7 +54,7 @@ final class JsonItems implements ItemReader, AutoCloseable {
    * @throws TrainyardException INVALID_REQUEST if it is no JSON or is built differently
    */
   static JsonItems open(ReceivedItems.Source body, PredictionsQuery query) throws IOException {
-    var unused = checkAndCount(body.open());
+    var _ = checkAndCount(body.open());
     JsonParser json = Json.parser(body.open());
     return new JsonItems(query, json, enterList(json));
   }
@@ -74,7 +74,7 @@ final class JsonItems implements ItemReader, AutoCloseable {
   private static long checkAndCount(InputStream body) throws IOException {
     try (body;
         JsonParser json = Json.parser(body)) {
-      var unused = enterList(json);
+      var _ = enterList(json);
       long items = 0;
       for (; json.nextToken() != JsonToken.END_ARRAY; items++) {
         json.skipChildren();

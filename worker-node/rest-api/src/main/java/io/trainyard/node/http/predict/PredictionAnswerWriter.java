@@ -75,7 +75,7 @@ record PredictionAnswerWriter(
   private Map<String, String> write(Items items, OutputStream out) throws IOException {
     if (query.coco()) {
       CocoPredictions coco = new CocoPredictions();
-      var unused = classify(items, coco);
+      var _ = classify(items, coco);
       out.write(coco.bytes());
       return Map.of("Content-Type", BodyFormat.JSON_TYPE);
     }

@@ -70,9 +70,8 @@ public record PredictionsRoute(
             routing.vertx().getOrCreateContext(),
             SingleItemPredictRoutes.TIMEOUT,
             () -> writer.write(json, answer))
-        .compose(
-            headers ->
-                send(routing, headers, http -> http.end(Buffer.buffer(answer.toByteArray()))));
+        .compose(headers ->
+            send(routing, headers, http -> http.end(Buffer.buffer(answer.toByteArray()))));
   }
 
   private Future<Void> answerOnDisk(
@@ -96,11 +95,10 @@ public record PredictionsRoute(
     HttpServerResponse response = routing.response();
     headers.forEach(response::putHeader);
     return body.apply(response)
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    response.closed()
-                        ? new ClientDisconnectedException("The client closed the connection.")
-                        : failure));
+        .recover(failure ->
+            Future.failedFuture(
+                response.closed()
+                    ? new ClientDisconnectedException("The client closed the connection.")
+                    : failure));
   }
 }

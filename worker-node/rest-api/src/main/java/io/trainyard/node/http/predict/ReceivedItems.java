@@ -55,9 +55,8 @@ sealed interface ReceivedItems {
     return switch (format) {
       case JSON ->
           body.writeBody(file)
-              .map(
-                  written ->
-                      new JsonBody(() -> new BufferedInputStream(Files.newInputStream(file))));
+              .map(written ->
+                  new JsonBody(() -> new BufferedInputStream(Files.newInputStream(file))));
       case TABLE ->
           body.writeBody(file).map(written -> new TableFile(new UploadedFile(file, "The table")));
       case FORM -> {

@@ -97,11 +97,10 @@ public record ModelRoutes(
             response.putHeader("ETag", tag);
             return false;
           }
-          out.beforeFirstByte(
-              () ->
-                  zipHeaders(response, name(model))
-                      .putHeader("ETag", tag)
-                      .putHeader("Content-Length", Long.toString(model.bytes())));
+          out.beforeFirstByte(() ->
+              zipHeaders(response, name(model))
+                  .putHeader("ETag", tag)
+                  .putHeader("Content-Length", Long.toString(model.bytes())));
           models.copyTo(model.id(), out);
           return true;
         });
@@ -125,11 +124,8 @@ public record ModelRoutes(
             response.putHeader("ETag", tag);
             return false;
           }
-          out.beforeFirstByte(
-              () ->
-                  zipHeaders(response, name(model) + "-onnx")
-                      .putHeader("ETag", tag)
-                      .setChunked(true));
+          out.beforeFirstByte(() ->
+              zipHeaders(response, name(model) + "-onnx").putHeader("ETag", tag).setChunked(true));
           // Runs that share a file can have different thresholds.
           models.writeOnnx(model.runId(), out);
           return true;

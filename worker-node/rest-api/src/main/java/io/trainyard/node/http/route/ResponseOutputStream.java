@@ -86,11 +86,10 @@ final class ResponseOutputStream extends OutputStream {
         folders.executor(),
         folders.limits(),
         (out, response) -> {
-          out.beforeFirstByte(
-              () ->
-                  response
-                      .putHeader("Content-Type", "application/octet-stream")
-                      .putHeader("Content-Length", Long.toString(bytes)));
+          out.beforeFirstByte(() ->
+              response
+                  .putHeader("Content-Type", "application/octet-stream")
+                  .putHeader("Content-Length", Long.toString(bytes)));
           file.copyTo(out);
           return true;
         });
@@ -134,17 +133,16 @@ final class ResponseOutputStream extends OutputStream {
     filled = 0;
     Runnable first = firstByteAction;
     firstByteAction = null;
-    context.runOnContext(
-        now -> {
-          if (first != null) {
-            first.run();
-          }
-          if (!headersOnly) {
-            response.write(bytes).onComplete(written -> sent(written.cause()));
-          } else if (!response.ended()) {
-            response.end();
-          }
-        });
+    context.runOnContext(now -> {
+      if (first != null) {
+        first.run();
+      }
+      if (!headersOnly) {
+        response.write(bytes).onComplete(written -> sent(written.cause()));
+      } else if (!response.ended()) {
+        response.end();
+      }
+    });
     if (headersOnly) {
       // Stops the writer. The error handler ignores this exception.
       throw new HttpClosedException("A response to HEAD has no body.");

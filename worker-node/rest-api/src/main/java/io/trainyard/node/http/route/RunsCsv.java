@@ -53,10 +53,8 @@ final class RunsCsv {
         .flatMap(script -> values.apply(script).keySet().stream())
         .distinct()
         .limit(MAX_NAMED_COLUMNS)
-        .forEach(
-            name ->
-                columns.add(
-                    prefix + name, RunView::script, script -> values.apply(script).get(name)));
+        .forEach(name ->
+            columns.add(prefix + name, RunView::script, script -> values.apply(script).get(name)));
   }
 
   private static CsvColumns<RunView> columns() {

@@ -77,9 +77,8 @@ public final class AccessFilter implements Handler<RoutingContext> {
     return config
         .http()
         .curlHeaderFile()
-        .orElseGet(
-            () ->
-                file.startsWith(userHome) ? "$HOME/" + userHome.relativize(file) : file.toString());
+        .orElseGet(() ->
+            file.startsWith(userHome) ? "$HOME/" + userHome.relativize(file) : file.toString());
   }
 
   @Override

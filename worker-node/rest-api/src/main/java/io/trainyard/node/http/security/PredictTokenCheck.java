@@ -36,11 +36,10 @@ record PredictTokenCheck(@Nullable Tokens tokens) {
   Optional<String> check(RoutingContext routing) {
     String model =
         model(routing)
-            .orElseThrow(
-                () ->
-                    refused(
-                        routing,
-                        "A predict token allows only predict, predictions and inputs below /api/v1/models/MODEL."));
+            .orElseThrow(() ->
+                refused(
+                    routing,
+                    "A predict token allows only predict, predictions and inputs below /api/v1/models/MODEL."));
     if (tokens == null) {
       return Optional.empty();
     }

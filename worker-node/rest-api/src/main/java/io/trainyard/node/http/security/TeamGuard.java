@@ -61,11 +61,10 @@ public final class TeamGuard {
       executor
           .execute(routing.vertx().getOrCreateContext(), admit::get)
           .andThen(result -> routing.request().resume())
-          .map(
-              admission -> {
-                proceed(admission, routing, next);
-                return admission;
-              })
+          .map(admission -> {
+            proceed(admission, routing, next);
+            return admission;
+          })
           .onFailure(routing::fail);
     } else {
       proceed(admit.get(), routing, next);

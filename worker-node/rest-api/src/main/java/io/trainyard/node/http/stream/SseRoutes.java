@@ -77,14 +77,13 @@ public final class SseRoutes {
     SseConnection client = new SseConnection(routing.vertx(), context, routing.request(), limits);
     Future<Subscription> subscribed =
         executor.execute(context, () -> streams.subscribe(run, lastEventId, client));
-    routing.addEndHandler(
-        end -> {
-          open.decrementAndGet();
-          missed.increment((double) client.missed());
-          client.release();
-          // If the client has left early, this closes the subscription as soon as it exists.
-          subscribed.onSuccess(Subscription::close);
-        });
+    routing.addEndHandler(end -> {
+      open.decrementAndGet();
+      missed.increment((double) client.missed());
+      client.release();
+      // If the client has left early, this closes the subscription as soon as it exists.
+      subscribed.onSuccess(Subscription::close);
+    });
     subscribed
         .onSuccess(subscription -> client.open())
         .onFailure(failure -> fail(routing, failure));

@@ -109,12 +109,11 @@ public final class BodyFileWriter {
     vertx
         .fileSystem()
         .open(file.toString(), new OpenOptions().setWrite(true).setCreateNew(true))
-        .onFailure(
-            failure -> {
-              copied.fail(failure);
-              fail(failure);
-              source.handler(bytes -> {}).resume();
-            })
+        .onFailure(failure -> {
+          copied.fail(failure);
+          fail(failure);
+          source.handler(bytes -> {}).resume();
+        })
         .onSuccess(out -> pump(source, out, copied));
     return copied.future();
   }
@@ -150,11 +149,10 @@ public final class BodyFileWriter {
   private void checkFreeSpace(int added) {
     if (received / SPACE_CHECK_INTERVAL_BYTES != (received - added) / SPACE_CHECK_INTERVAL_BYTES) {
       vertx
-          .executeBlocking(
-              () -> {
-                tempFolder.checkFreeSpace(0);
-                return null;
-              })
+          .executeBlocking(() -> {
+            tempFolder.checkFreeSpace(0);
+            return null;
+          })
           .onFailure(this::fail);
     }
   }

@@ -143,26 +143,24 @@ public record FileUploadRoutes(
     Set<String> seen = new HashSet<>();
     BodyFileWriter body = folders.bodyWriter(routing);
     return (form
-            ? body.writeParts(
-                part ->
-                    part.name().equals(CHANGES) && seen.add(CHANGES)
-                        ? json
-                        : versionFile(part, files, folder))
+            ? body.writeParts(part ->
+                part.name().equals(CHANGES) && seen.add(CHANGES)
+                    ? json
+                    : versionFile(part, files, folder))
             : body.writeBody(json))
-        .compose(
-            received ->
-                folders.execute(
-                    routing,
-                    () -> {
-                      VersionAnswer answer =
-                          datasets.addVersion(
-                              routing.pathParam("dataset"),
-                              changes(routing, form, json),
-                              files,
-                              folder);
-                      return RouteResponse.created(answer)
-                          .withLocation(Route.DATASET.with(answer.dataset().id()));
-                    }));
+        .compose(received ->
+            folders.execute(
+                routing,
+                () -> {
+                  VersionAnswer answer =
+                      datasets.addVersion(
+                          routing.pathParam("dataset"),
+                          changes(routing, form, json),
+                          files,
+                          folder);
+                  return RouteResponse.created(answer)
+                      .withLocation(Route.DATASET.with(answer.dataset().id()));
+                }));
   }
 
   private static Path versionFile(
@@ -183,7 +181,7 @@ public record FileUploadRoutes(
         form ? routing.request().formAttributes().entries() : List.of();
     if (fields.size() > (sent ? 0 : 1)
         || !fields.stream().allMatch(field -> field.getKey().equals(CHANGES))) {
-      throw wrongVersionParts(fields.get(fields.size() - 1).getKey());
+      throw wrongVersionParts(fields.getLast().getKey());
     }
     if (sent && Files.size(json) > MAX_CHANGES_MEGABYTES * 1_000_000L) {
       throw new TrainyardException(

@@ -33,11 +33,10 @@ public record RequestFolders(
       request.pause();
     }
     return execute(routing, () -> tempFolder.createFolder(expected))
-        .compose(
-            folder -> {
-              RequestBodyReader.sendContinue(request);
-              return work.apply(folder).eventually(() -> deleteFolder(folder, routing));
-            });
+        .compose(folder -> {
+          RequestBodyReader.sendContinue(request);
+          return work.apply(folder).eventually(() -> deleteFolder(folder, routing));
+        });
   }
 
   /** Like {@link #withFolder}, and sends the work's result or failure. */
@@ -81,10 +80,9 @@ public record RequestFolders(
   private Future<@Nullable Void> deleteFolder(Path folder, RoutingContext routing) {
     return routing
         .vertx()
-        .executeBlocking(
-            () -> {
-              tempFolder.delete(folder);
-              return null;
-            });
+        .executeBlocking(() -> {
+          tempFolder.delete(folder);
+          return null;
+        });
   }
 }

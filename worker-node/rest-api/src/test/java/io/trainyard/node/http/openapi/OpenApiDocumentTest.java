@@ -148,16 +148,15 @@ class OpenApiDocumentTest {
     RouteDocs.of(route)
         .request()
         .files()
-        .forEach(
-            (type, body) -> {
-              assertThat(type).isIn(BYTES, "multipart/form-data");
-              if (type.equals(BYTES)) {
-                assertThat(isFile(body.path("schema"))).isTrue();
-              }
-              body.at("/schema/properties")
-                  .properties()
-                  .forEach(part -> assertTextOrFile(part.getKey(), part.getValue()));
-            });
+        .forEach((type, body) -> {
+          assertThat(type).isIn(BYTES, "multipart/form-data");
+          if (type.equals(BYTES)) {
+            assertThat(isFile(body.path("schema"))).isTrue();
+          }
+          body.at("/schema/properties")
+              .properties()
+              .forEach(part -> assertTextOrFile(part.getKey(), part.getValue()));
+        });
   }
 
   /** The node takes the fields of a form as texts, and needs all other parts as files. */
@@ -174,10 +173,9 @@ class OpenApiDocumentTest {
     for (Operation operation : operations(document(Role.MASTER))) {
       assertThat(operation.node().get("responses").findValues("content"))
           .as(operation.path())
-          .allMatch(
-              content ->
-                  isFile(content.path(BYTES).path("schema"))
-                      || content.fieldNames().next().matches("text/.*|.*[/+]json"));
+          .allMatch(content ->
+              isFile(content.path(BYTES).path("schema"))
+                  || content.fieldNames().next().matches("text/.*|.*[/+]json"));
     }
   }
 
@@ -187,11 +185,10 @@ class OpenApiDocumentTest {
     assertThat(operations(document(Role.MASTER)))
         .filteredOn(operation -> operation.node().at("/requestBody/content").size() > 1)
         .isNotEmpty()
-        .allSatisfy(
-            operation ->
-                assertThat(operation.node().path("parameters"))
-                    .as(operation.path())
-                    .anyMatch(parameter -> !parameter.has("required")));
+        .allSatisfy(operation ->
+            assertThat(operation.node().path("parameters"))
+                .as(operation.path())
+                .anyMatch(parameter -> !parameter.has("required")));
   }
 
   private static boolean isFile(JsonNode schema) {
@@ -223,15 +220,13 @@ class OpenApiDocumentTest {
     document
         .get("paths")
         .properties()
-        .forEach(
-            path ->
-                path.getValue()
-                    .properties()
-                    .forEach(
-                        op -> {
-                          assertThat(METHODS).contains(op.getKey());
-                          all.add(new Operation(path.getKey(), op.getKey(), op.getValue()));
-                        }));
+        .forEach(path ->
+            path.getValue()
+                .properties()
+                .forEach(op -> {
+                  assertThat(METHODS).contains(op.getKey());
+                  all.add(new Operation(path.getKey(), op.getKey(), op.getValue()));
+                }));
     return all;
   }
 

@@ -35,27 +35,25 @@ final class SchemaValidator {
     }
     schema
         .path("required")
-        .forEach(
-            name -> {
-              if (!value.has(name.asText())) {
-                faults.add(at + " lacks " + name);
-              }
-            });
+        .forEach(name -> {
+          if (!value.has(name.asText())) {
+            faults.add(at + " lacks " + name);
+          }
+        });
     value
         .properties()
-        .forEach(
-            field -> {
-              JsonNode property =
-                  schema.path("properties").has(field.getKey())
-                      ? schema.path("properties").get(field.getKey())
-                      : schema.path("additionalProperties");
-              if (property.isMissingNode()) {
-                faults.add(at + " has " + field.getKey());
-              } else if (!property.isEmpty()) {
-                faults.addAll(
-                    violations(document, property, field.getValue(), at + "." + field.getKey()));
-              }
-            });
+        .forEach(field -> {
+          JsonNode property =
+              schema.path("properties").has(field.getKey())
+                  ? schema.path("properties").get(field.getKey())
+                  : schema.path("additionalProperties");
+          if (property.isMissingNode()) {
+            faults.add(at + " has " + field.getKey());
+          } else if (!property.isEmpty()) {
+            faults.addAll(
+                violations(document, property, field.getValue(), at + "." + field.getKey()));
+          }
+        });
     if (value.isArray() && !schema.get("items").isEmpty()) {
       value.forEach(
           item -> faults.addAll(violations(document, schema.get("items"), item, at + "[]")));

@@ -62,12 +62,11 @@ final class CassandraRing implements AutoCloseable {
               .toCompletableFuture());
     }
     List<String> silent = new ArrayList<>();
-    answers.forEach(
-        (node, answer) -> {
-          if (!answer.join()) {
-            silent.add(node.getEndPoint().toString());
-          }
-        });
+    answers.forEach((node, answer) -> {
+      if (!answer.join()) {
+        silent.add(node.getEndPoint().toString());
+      }
+    });
     int expected = Math.max(settings.expectedNodes(), answers.size());
     return new CassandraRingState(expected, answers.size() - silent.size(), silent, quorum);
   }
@@ -78,10 +77,9 @@ final class CassandraRing implements AutoCloseable {
         session
             .getMetadata()
             .getTokenMap()
-            .map(
-                tokens ->
-                    tokens.getReplicas(
-                        KEYSPACE, TypeCodecs.TEXT.encode(partitionKey, ProtocolVersion.DEFAULT)));
+            .map(tokens ->
+                tokens.getReplicas(
+                    KEYSPACE, TypeCodecs.TEXT.encode(partitionKey, ProtocolVersion.DEFAULT)));
     return replicas.filter(found -> found.size() >= settings.replicas()).isPresent()
         ? replicas.get()
         : nodes();
@@ -97,21 +95,20 @@ final class CassandraRing implements AutoCloseable {
       return;
     }
     InternalDriverContext context = (InternalDriverContext) session.getContext();
-    var unused =
+    var _ =
         context
             .getMetadataManager()
             .refreshNodes()
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    log.debug("The list of Cassandra nodes cannot be read", failure);
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              if (failure != null) {
+                log.debug("The list of Cassandra nodes cannot be read", failure);
+              }
+            });
   }
 
   /** Runs a task every two seconds. The task must neither block nor throw. */
   void repeat(Runnable task) {
-    var unused = timer.scheduleWithFixedDelay(task, 2, 2, TimeUnit.SECONDS);
+    var _ = timer.scheduleWithFixedDelay(task, 2, 2, TimeUnit.SECONDS);
   }
 
   @Override

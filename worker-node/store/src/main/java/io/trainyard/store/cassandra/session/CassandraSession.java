@@ -153,7 +153,7 @@ public final class CassandraSession implements AutoCloseable {
 
   /** Waits for the end of a request whose result is not needed. */
   public static void awaitEnd(CompletionStage<?> stage) {
-    var unused = await(stage.handle((result, failure) -> true));
+    var _ = await(stage.handle((result, failure) -> true));
   }
 
   private static <T> T await(CompletionStage<T> stage, Duration timeout, String failure) {
@@ -192,11 +192,9 @@ public final class CassandraSession implements AutoCloseable {
   /** Reads all rows of a query, from a quorum or else from one node. */
   public CompletionStage<QuorumResult<List<Row>>> read(Statement<?> statement) {
     return fallback
-        .execute(
-            quorum ->
-                fetchRows(
-                    statement,
-                    quorum ? CassandraDriverConfig.READ : CassandraDriverConfig.READ_ONE))
+        .execute(quorum ->
+            fetchRows(
+                statement, quorum ? CassandraDriverConfig.READ : CassandraDriverConfig.READ_ONE))
         .thenApply(result -> countDegraded(result, degradedReads));
   }
 
@@ -245,11 +243,9 @@ public final class CassandraSession implements AutoCloseable {
   /** Writes; returns true if a quorum acknowledged it, false if only one node did. */
   public CompletionStage<Boolean> write(Statement<?> statement) {
     return fallback
-        .execute(
-            quorum ->
-                write(
-                    statement,
-                    quorum ? CassandraDriverConfig.WRITE : CassandraDriverConfig.WRITE_ONE))
+        .execute(quorum ->
+            write(
+                statement, quorum ? CassandraDriverConfig.WRITE : CassandraDriverConfig.WRITE_ONE))
         .thenApply(result -> countDegraded(result, degradedWrites).quorum());
   }
 
@@ -265,7 +261,7 @@ public final class CassandraSession implements AutoCloseable {
 
   /** Binds a statement and writes to a quorum; throws without one. Blocking. */
   public void writeWithQuorum(String cql, Object... values) {
-    var unused = await(write(bind(cql, values), CassandraDriverConfig.WRITE));
+    var _ = await(write(bind(cql, values), CassandraDriverConfig.WRITE));
   }
 
   private CompletionStage<AsyncResultSet> write(Statement<?> statement, String profile) {
@@ -289,7 +285,7 @@ public final class CassandraSession implements AutoCloseable {
           .get(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
       // The driver may wait for ever if the nodes do not agree on the schema.
-      var unused = session.forceCloseAsync();
+      var _ = session.forceCloseAsync();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

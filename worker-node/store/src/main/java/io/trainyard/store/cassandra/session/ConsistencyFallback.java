@@ -42,22 +42,20 @@ public final class ConsistencyFallback {
     return request
         .apply(true)
         .thenApply(value -> new QuorumResult<>(value, true))
-        .exceptionallyCompose(
-            failure ->
-                CassandraFailures.isUnavailable(failure)
-                    ? fallBackToOneNode(request)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            CassandraFailures.isUnavailable(failure)
+                ? fallBackToOneNode(request)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private <T> CompletionStage<QuorumResult<T>> fallBackToOneNode(
       Function<Boolean, CompletionStage<T>> request) {
     return request
         .apply(false)
-        .thenApply(
-            value -> {
-              degraded.set(!singleReplica);
-              return new QuorumResult<>(value, singleReplica);
-            });
+        .thenApply(value -> {
+          degraded.set(!singleReplica);
+          return new QuorumResult<>(value, singleReplica);
+        });
   }
 
   /** After a fallback, sends one probe at a time to a quorum. A success ends the fallback. */
@@ -67,12 +65,11 @@ public final class ConsistencyFallback {
     }
     quorum
         .get()
-        .whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                degraded.set(false);
-              }
-              probing.set(false);
-            });
+        .whenComplete((value, failure) -> {
+          if (failure == null) {
+            degraded.set(false);
+          }
+          probing.set(false);
+        });
   }
 }

@@ -20,11 +20,10 @@ class ConsistencyFallbackTest {
 
   private QuorumResult<String> ask(CompletionStage<String> quorum, CompletionStage<String> one) {
     return fallback
-        .execute(
-            wantsQuorum -> {
-              asked.add(wantsQuorum);
-              return wantsQuorum ? quorum : one;
-            })
+        .execute(wantsQuorum -> {
+          asked.add(wantsQuorum);
+          return wantsQuorum ? quorum : one;
+        })
         .toCompletableFuture()
         .join();
   }
@@ -72,11 +71,10 @@ class ConsistencyFallbackTest {
     ask(fails(new NoNodeAvailableException()), succeeds("one"));
 
     for (int i = 0; i < 3; i++) {
-      fallback.probeQuorum(
-          () -> {
-            probes.incrementAndGet();
-            return slow;
-          });
+      fallback.probeQuorum(() -> {
+        probes.incrementAndGet();
+        return slow;
+      });
     }
 
     assertThat(probes).hasValue(1);
@@ -110,9 +108,8 @@ class ConsistencyFallbackTest {
     CompletableFuture<String> unavailable = fails(new NoNodeAvailableException());
 
     assertThatThrownBy(() -> ask(unavailable, unavailable))
-        .satisfies(
-            e ->
-                assertThat(CassandraFailures.toTrainyardException(e).code())
-                    .isEqualTo(ErrorCode.CASSANDRA_UNAVAILABLE));
+        .satisfies(e ->
+            assertThat(CassandraFailures.toTrainyardException(e).code())
+                .isEqualTo(ErrorCode.CASSANDRA_UNAVAILABLE));
   }
 }

@@ -21,7 +21,8 @@ public record Bubblewrap(Path program) {
       /etc/fonts /etc/matplotlibrc /etc/OpenCL /etc/glvnd /etc/vulkan /etc/crypto-policies
       /etc/ssl/certs /etc/ssl/cert.pem /etc/ssl/ca-bundle.pem /etc/ssl/openssl.cnf
       /etc/ca-certificates /etc/pki/ca-trust /etc/pki/tls/certs /etc/pki/tls/cert.pem
-      /var/lib/ca-certificates""";
+      /var/lib/ca-certificates\
+      """;
 
   /**
    * Without --die-with-parent, which would kill a script while it saves. Root could write to
@@ -107,11 +108,10 @@ public record Bubblewrap(Path program) {
     variables.clear();
     // If the memory runs out, the kernel ends the script before any program of the owner.
     StringBuilder shell = new StringBuilder("echo 1000 >/proc/self/oom_score_adj;");
-    held.forEach(
-        (name, value) -> {
-          variables.put(HELD + name, value);
-          shell.append("export %1$s=\"$%2$s\";unset %2$s;".formatted(name, HELD + name));
-        });
+    held.forEach((name, value) -> {
+      variables.put(HELD + name, value);
+      shell.append("export %1$s=\"$%2$s\";unset %2$s;".formatted(name, HELD + name));
+    });
     return shell + "exec \"$@\"";
   }
 }

@@ -62,10 +62,9 @@ public final class Gpus {
       return List.of(new Gpu(entry, "MIG device", 0));
     }
     return cards.stream()
-        .filter(
-            card ->
-                card.group(1).equals(entry)
-                    || (entry.startsWith("GPU-") && card.group(2).startsWith(entry)))
+        .filter(card ->
+            card.group(1).equals(entry)
+                || (entry.startsWith("GPU-") && card.group(2).startsWith(entry)))
         .map(Gpus::gpu)
         .toList();
   }

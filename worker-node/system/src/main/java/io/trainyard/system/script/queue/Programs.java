@@ -43,7 +43,7 @@ public final class Programs {
   /** Returns the standard output; throws unless the program succeeds in time. */
   public static String output(ProcessBuilder program, Duration limit) throws IOException {
     Process process = program.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    var unused =
+    var _ =
         CompletableFuture.runAsync(
             process::destroyForcibly,
             CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));

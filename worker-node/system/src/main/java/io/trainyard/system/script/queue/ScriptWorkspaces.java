@@ -105,10 +105,8 @@ public record ScriptWorkspaces(Path root) {
   /** The wait is for a process that only asks whether the lock is held. */
   static LockFile lock(Path file) throws IOException, InterruptedException {
     return LockFile.acquire(file, Duration.ofSeconds(5))
-        .orElseThrow(
-            () ->
-                new TrainyardException(
-                    ErrorCode.ILLEGAL_TRANSITION,
-                    "Another command of Trainyard holds " + file + "."));
+        .orElseThrow(() ->
+            new TrainyardException(
+                ErrorCode.ILLEGAL_TRANSITION, "Another command of Trainyard holds " + file + "."));
   }
 }

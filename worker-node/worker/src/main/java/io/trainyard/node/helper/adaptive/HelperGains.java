@@ -70,12 +70,11 @@ final class HelperGains {
     double spent = (double) report.busyNanos() + report.lostNanos();
     double cost = (spent - solo) / probations.size();
     ledger.addWork(ledger.owner(), solo);
-    probations.forEach(
-        (worker, probation) -> {
-          ledger.addSaving(worker, -cost);
-          probation.savedNanos -= cost;
-          probation.ownerNanos += spent;
-        });
+    probations.forEach((worker, probation) -> {
+      ledger.addSaving(worker, -cost);
+      probation.savedNanos -= cost;
+      probation.ownerNanos += spent;
+    });
   }
 
   /** Returns true if the helper's probation has ended without a gain, and begins the next one. */

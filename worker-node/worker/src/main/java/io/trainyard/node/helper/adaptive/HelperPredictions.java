@@ -154,10 +154,8 @@ public final class HelperPredictions implements KnownPredictions, AutoCloseable 
     for (int i = ranges.size() - 1; i >= 0; i--) {
       ItemRange range = ranges.get(i);
       helpers.stream()
-          .filter(
-              each ->
-                  wanted.parts() == null
-                      || each.holding().parts().contains(range.first() / partSize()))
+          .filter(each ->
+              wanted.parts() == null || each.holding().parts().contains(range.first() / partSize()))
           .map(RecruitedHelper::worker)
           .min(Comparator.comparingInt(worker -> dealt.getOrDefault(worker, List.of()).size()))
           .ifPresent(worker -> dealt.computeIfAbsent(worker, id -> new ArrayList<>()).add(range));
@@ -173,11 +171,10 @@ public final class HelperPredictions implements KnownPredictions, AutoCloseable 
     sentParameters = stored;
     lastReadAt = nanoTime.getAsLong() - READ_INTERVAL_NANOS;
     backoff.run(() -> stored.store(exchange, parameters::get));
-    dealt.forEach(
-        (worker, ranges) -> {
-          byte[] message = new HelperMessage.Predict(requestedEpochs, ranges).encode();
-          backoff.run(() -> exchange.push(keys.helperInbox(worker), message));
-        });
+    dealt.forEach((worker, ranges) -> {
+      byte[] message = new HelperMessage.Predict(requestedEpochs, ranges).encode();
+      backoff.run(() -> exchange.push(keys.helperInbox(worker), message));
+    });
   }
 
   Optional<List<float[]>> ofTest(long first, int count) {

@@ -47,7 +47,7 @@ final class SharingMonitor {
   }
 
   void setFetching(String worker, boolean isFetching) {
-    var unused = isFetching ? fetching.add(worker) : fetching.remove(worker);
+    var _ = isFetching ? fetching.add(worker) : fetching.remove(worker);
   }
 
   boolean isFetching(String worker) {

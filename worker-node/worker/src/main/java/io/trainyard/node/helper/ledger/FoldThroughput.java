@@ -50,10 +50,8 @@ public final class FoldThroughput {
     }
     double nanos = Math.max(1, latest.stream().mapToLong(Job::nanos).sum());
     Map<String, Double> itemsPerSecond = new TreeMap<>();
-    latest.forEach(
-        job ->
-            itemsPerSecond.merge(
-                job.worker(), job.items() * NANOS_PER_SECOND / nanos, Double::sum));
+    latest.forEach(job ->
+        itemsPerSecond.merge(job.worker(), job.items() * NANOS_PER_SECOND / nanos, Double::sum));
     return RunWorkers.unlimited(
         itemsPerSecond.size(),
         latest.stream().mapToLong(Job::exchangeNanos).sum() / nanos,

@@ -41,16 +41,14 @@ public final class JobTally {
    */
   public void writeToLedger(long elapsedNanos) {
     Map<String, Double> work = new HashMap<>();
-    counts.forEach(
-        (key, count) ->
-            work.merge(key.worker(), count * nanosOf(key.kind(), elapsedNanos), Double::sum));
+    counts.forEach((key, count) ->
+        work.merge(key.worker(), count * nanosOf(key.kind(), elapsedNanos), Double::sum));
     double totalWork = work.values().stream().mapToDouble(Double::doubleValue).sum();
     double helperWork = Math.max(1, totalWork - work.getOrDefault(ledger.owner(), 0.0));
-    work.forEach(
-        (worker, nanos) -> {
-          ledger.addWork(worker, nanos);
-          ledger.addSaving(worker, (totalWork - elapsedNanos) * nanos / helperWork);
-        });
+    work.forEach((worker, nanos) -> {
+      ledger.addWork(worker, nanos);
+      ledger.addSaving(worker, (totalWork - elapsedNanos) * nanos / helperWork);
+    });
     counts.clear();
   }
 

@@ -27,9 +27,8 @@ public final class RoundThroughput {
   public Optional<RunWorkers> add(
       RoundTimes times, Map<Integer, String> workerByShard, int batchSize) {
     double roundItems = (double) batchSize * times.round().iterations();
-    workerByShard.forEach(
-        (shard, worker) ->
-            itemsByWorker.merge(worker, roundItems * times.round().fraction(), Double::sum));
+    workerByShard.forEach((shard, worker) ->
+        itemsByWorker.merge(worker, roundItems * times.round().fraction(), Double::sum));
     nanos += times.nanos();
     exchangeNanos += times.exchangeNanos();
     if (reported && nanos < REPORT_INTERVAL.toNanos()) {

@@ -51,7 +51,7 @@ public final class WorkLedger {
 
   /** Lists the computer of a worker, even if it never does any work. */
   public void register(String worker) {
-    var unused = entry(worker);
+    var _ = entry(worker);
   }
 
   /** Returns the name of a worker's computer, which is listed from then on. */

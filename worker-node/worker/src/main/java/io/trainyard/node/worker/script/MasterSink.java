@@ -52,12 +52,12 @@ public final class MasterSink implements ScriptSink {
 
   @Override
   public void storeFile(String name, Path content) {
-    var unused = scripts().storeFile(runId, name, content, (done, total) -> {});
+    var _ = scripts().storeFile(runId, name, content, (done, total) -> {});
   }
 
   @Override
   public void end(ScriptEnd end) {
-    var unused = scripts().end(runId, end);
+    var _ = scripts().end(runId, end);
   }
 
   /** A master that is behind this worker in the journal would refuse for good. */

@@ -24,11 +24,10 @@ record Requirements(List<String> lines, boolean local) {
         TextEncoding.text(file, null)
             .replaceAll("\\\\\\R", " ")
             .lines()
-            .map(
-                line ->
-                    line.replaceFirst("(^|\\s)#.*", "")
-                        .strip()
-                        .replaceFirst("^(-e|--editable)[\\s=]+", ""))
+            .map(line ->
+                line.replaceFirst("(^|\\s)#.*", "")
+                    .strip()
+                    .replaceFirst("^(-e|--editable)[\\s=]+", ""))
             .filter(line -> !line.isEmpty() && !CLIENT.matcher(line).matches())
             .toList();
     return new Requirements(lines, lines.stream().anyMatch(LOCAL.asMatchPredicate()));

@@ -70,7 +70,7 @@ final class ResultSink implements ScriptSink {
     if (Files.exists(content)) {
       master.storeFile(name, content);
       // If this fails, the file only counts as unsent.
-      var unused = content.toFile().delete();
+      var _ = content.toFile().delete();
     }
   }
 
@@ -97,7 +97,7 @@ final class ResultSink implements ScriptSink {
   @Override
   public void end(ScriptEnd end) {
     // During an outage, this fails before the folder is listed again.
-    var unused = report(new ScriptReport(List.of(), null));
+    var _ = report(new ScriptReport(List.of(), null));
     try {
       sweep()
           .asUnsent(computer, workspace.script())

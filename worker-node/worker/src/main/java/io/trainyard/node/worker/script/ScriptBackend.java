@@ -37,7 +37,7 @@ public final class ScriptBackend implements TrainingBackend {
   public ScriptBackend(TrainingBackend engine, ScriptResources resources) {
     this.engine = engine;
     this.resources = resources;
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("script-rest"))
             .scheduleWithFixedDelay(
                 () -> resources.workspaces().all().forEach(this::deliverRest),
@@ -53,7 +53,7 @@ public final class ScriptBackend implements TrainingBackend {
       return engine.reserve(run);
     }
     // If a promised sandbox fails, the permission is void.
-    var unused = resources.offers().trySandbox();
+    var _ = resources.offers().trySandbox();
     if (!resources.allows(run.person())) {
       return Optional.of("does not allow scripts of " + run.person());
     } else if (scripts().obstacle() != null) {

@@ -58,11 +58,10 @@ final class ScriptResults {
     Map<Path, Long> ranks = new LinkedHashMap<>();
     files.entrySet().stream()
         .sorted(Comparator.comparingLong(file -> -file.getValue().changedNanos()))
-        .forEachOrdered(
-            file ->
-                ranks.put(
-                    file.getKey(),
-                    rank(file.getValue(), turns.merge(kindOf(file.getValue()), 1, Integer::sum))));
+        .forEachOrdered(file ->
+            ranks.put(
+                file.getKey(),
+                rank(file.getValue(), turns.merge(kindOf(file.getValue()), 1, Integer::sum))));
     this.ordered =
         ranks.entrySet().stream()
             .sorted(Map.Entry.comparingByValue())

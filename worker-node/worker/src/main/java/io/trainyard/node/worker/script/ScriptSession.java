@@ -105,7 +105,7 @@ final class ScriptSession implements TrainingSession, Runnable {
 
   private void host(ResultSink sink) throws IOException, InterruptedException {
     try (ScriptHost host = ScriptHost.open(workspace.spool(), sink)) {
-      var unused =
+      var _ =
           stopped.thenAcceptAsync(
               why -> {
                 if (maySave) {

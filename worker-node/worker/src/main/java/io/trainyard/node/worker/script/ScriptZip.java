@@ -49,7 +49,7 @@ final class ScriptZip {
 
   private static Path target(Path folder, ZipEntry entry) throws IOException {
     // Only for its checks: it composes letters, and the script's own lists have the name as it is.
-    var unused = ArchivePath.parse(entry.getName());
+    var _ = ArchivePath.parse(entry.getName());
     Path target = folder.resolve(entry.getName().replace('\\', '/')).normalize();
     if (!target.startsWith(folder.normalize())) {
       throw new IOException(

@@ -56,15 +56,14 @@ record WrittenFiles(ScriptWorkspace workspace) {
     Map<Path, Entry> files = list();
     Set<Entry> originals = originals().orElseGet(() -> Set.copyOf(files.values()));
     Map<Path, Entry> written = new TreeMap<>();
-    files.forEach(
-        (path, file) -> {
-          if (originals.contains(file) || CACHES.matcher(file.path()).matches()) {
-            // What a read-only folder keeps is no loss.
-            var unused = path.toFile().delete();
-          } else {
-            written.put(path, file);
-          }
-        });
+    files.forEach((path, file) -> {
+      if (originals.contains(file) || CACHES.matcher(file.path()).matches()) {
+        // What a read-only folder keeps is no loss.
+        var _ = path.toFile().delete();
+      } else {
+        written.put(path, file);
+      }
+    });
     return written;
   }
 

@@ -146,11 +146,10 @@ final class CheckpointSaver {
     boolean epochEnded = progress.epoch().iterations() == 0;
     TrainingSnapshot copy = state.get();
     try {
-      control.retryUntilImmediateStop(
-          () -> {
-            store(copy, epochEnded, start);
-            return null;
-          });
+      control.retryUntilImmediateStop(() -> {
+        store(copy, epochEnded, start);
+        return null;
+      });
     } finally {
       copy.network().release();
     }

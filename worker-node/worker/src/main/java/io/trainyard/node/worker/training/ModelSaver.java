@@ -89,10 +89,9 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
     Map<String, String> attributes =
         Map.of("run", attemptSpec.runId(), "attempt", Integer.toString(attemptSpec.attempt()));
     BlobRecord model =
-        control.retryUntilImmediateStop(
-            () ->
-                blobs.put(
-                    BlobKind.MODEL, out -> ModelFile.write(modelWithAssessment, out), attributes));
+        control.retryUntilImmediateStop(() ->
+            blobs.put(
+                BlobKind.MODEL, out -> ModelFile.write(modelWithAssessment, out), attributes));
     String answersId =
         assessed.answers().isEmpty()
             ? null
@@ -158,10 +157,9 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
     String superseded = FindingCode.PRETRAINED_WOULD_HELP.name();
     return Optional.ofNullable(attempt.training().choice())
         .flatMap(ModelChoice::missedEncoder)
-        .map(
-            encoder ->
-                FindingCode.WEAKER_MODEL.with(
-                    Remedy.trainWithEncoder(attempt.datasetId(), encoder), encoder))
+        .map(encoder ->
+            FindingCode.WEAKER_MODEL.with(
+                Remedy.trainWithEncoder(attempt.datasetId(), encoder), encoder))
         .map(weaker -> putFirst(weaker, assessment, other -> other.code().equals(superseded)))
         .orElse(assessment);
   }

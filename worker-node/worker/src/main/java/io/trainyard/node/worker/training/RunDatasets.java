@@ -176,10 +176,8 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
         loaderFor(submitted)
             .loadTraining(
                 manifest, chunks(manifest, submitted.embedding()), shuffleWindow, progress)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "the dataset does not fit into this worker's memory"));
+            .orElseThrow(() ->
+                new IllegalStateException("the dataset does not fit into this worker's memory"));
     return new HelperDataset(submitted.layout(), training, Network::initialise, () -> {});
   }
 
@@ -201,10 +199,9 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
         items,
         PartStore.of((ItemSelector) data.positions(Split.TRAINING)),
         Network.fineTuning(data.encoder()),
-        Optional.of(
-            network ->
-                (first, count) ->
-                    data.finalItems(submitted).evaluate(network.parameters(), first, count)),
+        Optional.of(network ->
+            (first, count) ->
+                data.finalItems(submitted).evaluate(network.parameters(), first, count)),
         data::close);
   }
 

@@ -37,7 +37,7 @@ if site.getusersitepackages() in packages:
 description = {
     "executable": sys.executable,
     "version": sys.version,
-    "runsClient": sys.version_info >= (3, 10),
+    "runsClient": sys.version_info >= (3, 14),
     "prefixes": [sys.prefix, sys.base_prefix],
     "packages": packages,
     "variables": variables,

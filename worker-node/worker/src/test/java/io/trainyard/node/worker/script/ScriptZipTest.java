@@ -50,9 +50,8 @@ class ScriptZipTest {
   void anAbsolutePathIsRefused() {
     Path outside = root.resolve("outside");
 
-    assertThatThrownBy(
-            () ->
-                ScriptZip.unpack(zip(outside.toString(), 1), root.resolve("script"), 10, () -> {}))
+    assertThatThrownBy(() ->
+            ScriptZip.unpack(zip(outside.toString(), 1), root.resolve("script"), 10, () -> {}))
         .hasMessageContaining("leads out");
     assertThat(outside).doesNotExist();
   }

@@ -15,11 +15,10 @@ class TrainingControlTest {
   private final AtomicBoolean mayTrain = new AtomicBoolean(true);
   private final AtomicInteger calls = new AtomicInteger();
   private final TrainingControl control =
-      new TrainingControl(
-          () -> {
-            calls.incrementAndGet();
-            return mayTrain.get();
-          });
+      new TrainingControl(() -> {
+        calls.incrementAndGet();
+        return mayTrain.get();
+      });
 
   @Test
   void suspendsTheTrainingUntilItMayContinue() {
@@ -58,13 +57,12 @@ class TrainingControlTest {
     AtomicInteger tries = new AtomicInteger();
 
     String answer =
-        control.retryUntilStop(
-            () -> {
-              if (tries.incrementAndGet() == 1) {
-                throw unavailable();
-              }
-              return "here";
-            });
+        control.retryUntilStop(() -> {
+          if (tries.incrementAndGet() == 1) {
+            throw unavailable();
+          }
+          return "here";
+        });
 
     assertThat(answer).isEqualTo("here");
     assertThat(control.steps()).isEqualTo(1);
@@ -78,13 +76,11 @@ class TrainingControlTest {
         .isInstanceOf(TrainingStoppedException.class);
     AtomicInteger tries = new AtomicInteger();
     CompletableFuture<Void> saving =
-        CompletableFuture.runAsync(
-            () ->
-                control.retryUntilImmediateStop(
-                    () -> {
-                      tries.incrementAndGet();
-                      return fail();
-                    }));
+        CompletableFuture.runAsync(() ->
+            control.retryUntilImmediateStop(() -> {
+              tries.incrementAndGet();
+              return fail();
+            }));
     await().until(() -> tries.get() >= 2);
     assertThat(saving).isNotDone();
 
@@ -95,12 +91,10 @@ class TrainingControlTest {
 
   @Test
   void doesNotRetryAfterAnInternalError() {
-    assertThatThrownBy(
-            () ->
-                control.retryUntilStop(
-                    () -> {
-                      throw new TrainyardException(ErrorCode.INTERNAL, "wrong");
-                    }))
+    assertThatThrownBy(() ->
+            control.retryUntilStop(() -> {
+              throw new TrainyardException(ErrorCode.INTERNAL, "wrong");
+            }))
         .isInstanceOf(TrainyardException.class);
   }
 

@@ -13,9 +13,8 @@ class UnsuitableWorkerExceptionTest {
   void aRunThatDoesNotFitEndsWithBothSizes(@TempDir Path folder) throws IOException {
     TemporaryFolder disk = new TemporaryFolder(folder, 1_000_000);
     UnsuitableWorkerException.checkDisk(disk, 1000, "worker-1", true);
-    assertThatThrownBy(
-            () ->
-                UnsuitableWorkerException.checkDisk(disk, 9_000_000_000_000_000L, "worker-1", true))
+    assertThatThrownBy(() ->
+            UnsuitableWorkerException.checkDisk(disk, 9_000_000_000_000_000L, "worker-1", true))
         .hasMessageContaining("needs 9,000,000,001 MB of free disk on worker-1, but " + folder)
         .matches(FailureClassifier::isPermanent);
   }

@@ -121,17 +121,16 @@ public final class AnnotatedArchive {
   public List<Picture> pictures(DatasetFaults faults, List<String> notes) throws IOException {
     Function<ArchivePath, Split> splits = AnnotatedSplits.of(taken);
     List<Picture> pictures = new ArrayList<>();
-    taken.files.pictures.forEach(
-        (path, entry) -> {
-          Annotation annotation = taken.ofPictures.get(path);
-          if (annotation == null) {
-            taken.notes.add(ImportNote.PICTURES_WITHOUT_ANNOTATION, path.whole());
-          } else if (taken.faultOf(annotation).isPresent()) {
-            faults.add(annotation.fault.orElseThrow());
-          } else {
-            pictures.add(new Picture(path, entry, splits.apply(path), annotation));
-          }
-        });
+    taken.files.pictures.forEach((path, entry) -> {
+      Annotation annotation = taken.ofPictures.get(path);
+      if (annotation == null) {
+        taken.notes.add(ImportNote.PICTURES_WITHOUT_ANNOTATION, path.whole());
+      } else if (taken.faultOf(annotation).isPresent()) {
+        faults.add(annotation.fault.orElseThrow());
+      } else {
+        pictures.add(new Picture(path, entry, splits.apply(path), annotation));
+      }
+    });
     taken.faults.forEach(faults::add);
     pictures.stream()
         .filter(picture -> !picture.annotation.boxes.isEmpty())

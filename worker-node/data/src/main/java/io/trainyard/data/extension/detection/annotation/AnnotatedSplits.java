@@ -42,9 +42,8 @@ final class AnnotatedSplits {
             byFolder(all.ofPictures.keySet()),
             fileOf.andThen(byFolder(all.ofPictures.keySet().stream().map(fileOf).toList())))
         .map(source -> source.andThen(split -> split.orElse(Split.TRAINING)))
-        .filter(
-            source ->
-                divides(all.ofPictures.keySet().stream().map(source).collect(Collectors.toSet())))
+        .filter(source ->
+            divides(all.ofPictures.keySet().stream().map(source).collect(Collectors.toSet())))
         .findFirst()
         .orElse(picture -> Split.TRAINING);
   }
@@ -67,10 +66,9 @@ final class AnnotatedSplits {
           all.files
               .lines(list)
               .flatMap(line -> all.files.index.find(line, list).stream())
-              .forEach(
-                  match ->
-                      listed.merge(
-                          match.picture(), split, BinaryOperator.minBy(Comparator.naturalOrder())));
+              .forEach(match ->
+                  listed.merge(
+                      match.picture(), split, BinaryOperator.minBy(Comparator.naturalOrder())));
         });
     return listed;
   }

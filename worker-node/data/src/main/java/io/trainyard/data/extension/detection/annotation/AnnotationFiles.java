@@ -48,12 +48,11 @@ final class AnnotationFiles {
   AnnotationFiles(UntrustedZipFile zip, Path folder) throws IOException {
     this.zip = zip;
     this.folder = folder;
-    zip.forEach(
-        (path, entry) -> {
-          if (path.folders().stream().noneMatch(MASKS.asMatchPredicate())) {
-            (path.hasEnding() && path.isPicture() ? pictures : others).put(path, entry);
-          }
-        });
+    zip.forEach((path, entry) -> {
+      if (path.folders().stream().noneMatch(MASKS.asMatchPredicate())) {
+        (path.hasEnding() && path.isPicture() ? pictures : others).put(path, entry);
+      }
+    });
     index = new PictureIndex(pictures.keySet());
   }
 

@@ -135,13 +135,11 @@ final class BoxTable {
   /** A table of boxes has rows with a picture and four numbers, and often repeats pictures. */
   private void suspectColumns() throws IOException {
     List<String> pictures = new ArrayList<>();
-    rows.forEach(
-        row -> {
-          if (pictures.size() < MAX_SURVEYED
-              && NUMBER.matcher(row.toString()).results().count() >= 4) {
-            row.stream().filter(PICTURE.asMatchPredicate()).findFirst().ifPresent(pictures::add);
-          }
-        });
+    rows.forEach(row -> {
+      if (pictures.size() < MAX_SURVEYED && NUMBER.matcher(row.toString()).results().count() >= 4) {
+        row.stream().filter(PICTURE.asMatchPredicate()).findFirst().ifPresent(pictures::add);
+      }
+    });
     if (!pictures.isEmpty()) {
       TrainyardException refusal = BoxRefusal.COLUMNS.of(file.toString());
       all.unreadTable = Optional.of(refusal);

@@ -38,9 +38,8 @@ final class CvatFile implements XmlElements.Visitor {
       case "/annotations/image" ->
           picture =
               all.of(attributes.apply("name"), file)
-                  .map(
-                      own ->
-                          own.sized(number.applyAsDouble("width"), number.applyAsDouble("height")));
+                  .map(own ->
+                      own.sized(number.applyAsDouble("width"), number.applyAsDouble("height")));
       case "/annotations/image/box" -> {
         double[] corners = Stream.of("xtl", "ytl", "xbr", "ybr").mapToDouble(number).toArray();
         DrawnBox box = DrawnBox.of("", BoxForm.CORNERS, corners);

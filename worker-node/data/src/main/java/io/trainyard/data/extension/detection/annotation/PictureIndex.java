@@ -84,13 +84,12 @@ final class PictureIndex {
     }
     List<Match> ranked =
         candidates.stream()
-            .map(
-                picture ->
-                    new Match(
-                        picture,
-                        written,
-                        fit(picture, written, annotation),
-                        isForeign(written, picture)))
+            .map(picture ->
+                new Match(
+                    picture,
+                    written,
+                    fit(picture, written, annotation),
+                    isForeign(written, picture)))
             .sorted(Comparator.comparingInt(Match::fit).reversed())
             .toList();
     return Optional.of(ranked.get(0))
@@ -103,9 +102,8 @@ final class PictureIndex {
     return IntStream.rangeClosed(0, written.folders().isEmpty() ? 0 : own.size())
         .mapToObj(
             up -> Stream.concat(own.stream().limit(own.size() - up), written.folders().stream()))
-        .flatMap(
-            folders ->
-                Stream.ofNullable(byPath.get(new ArchivePath(folders.toList(), key(written)))))
+        .flatMap(folders ->
+            Stream.ofNullable(byPath.get(new ArchivePath(folders.toList(), key(written)))))
         .findFirst();
   }
 

@@ -93,11 +93,10 @@ final class PublicHolidays {
     calendar
         .getCalendarHierarchy()
         .getChildren()
-        .forEach(
-            (id, region) ->
-                names.put(
-                    country + "-" + id.toUpperCase(Locale.ROOT),
-                    region.getDescription(Locale.ENGLISH)));
+        .forEach((id, region) ->
+            names.put(
+                country + "-" + id.toUpperCase(Locale.ROOT),
+                region.getDescription(Locale.ENGLISH)));
     return names;
   }
 

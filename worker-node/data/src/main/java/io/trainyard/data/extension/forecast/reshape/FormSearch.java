@@ -66,9 +66,8 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
       model.source().inputs().forEach(input -> taken.add(input.column()));
     }
     return head.columns().stream()
-        .filter(
-            column ->
-                !TableHead.isEmpty(column) && taken.stream().noneMatch(name -> is(column, name)))
+        .filter(column ->
+            !TableHead.isEmpty(column) && taken.stream().noneMatch(name -> is(column, name)))
         .toList();
   }
 

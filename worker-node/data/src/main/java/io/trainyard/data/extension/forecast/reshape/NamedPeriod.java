@@ -84,10 +84,8 @@ record NamedPeriod(Length length, LocalDate start) {
     return Stream.of(Length.values())
         .filter(length -> length.words.matcher(name.group(1) + name.group(4)).matches())
         .findFirst()
-        .flatMap(
-            length ->
-                length.of(
-                    year(yearFirst ? first : last), Integer.parseInt(yearFirst ? last : first)));
+        .flatMap(length ->
+            length.of(year(yearFirst ? first : last), Integer.parseInt(yearFirst ? last : first)));
   }
 
   /** Parses a week such as 202413 or 13/2024. Only other cells can show that it is no month. */

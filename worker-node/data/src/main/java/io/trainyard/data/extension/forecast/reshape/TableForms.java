@@ -99,10 +99,8 @@ public final class TableForms implements Closeable {
       String label = upload.options().label();
       return PlanFile.lacking(head, upload).stream()
           .filter(name -> label == null || name.equalsIgnoreCase(label))
-          .anyMatch(
-              name ->
-                  ForecastTableReader.hint(forms.now.head(), forms.now.options(), name)
-                      .isPresent());
+          .anyMatch(name ->
+              ForecastTableReader.hint(forms.now.head(), forms.now.options(), name).isPresent());
     }
   }
 

@@ -66,11 +66,8 @@ final class TimeForms {
     table
         .head()
         .cells(column)
-        .forEach(
-            cell ->
-                parser
-                    .apply(cell)
-                    .ifPresent(period -> examples.putIfAbsent(period.length(), cell)));
+        .forEach(cell ->
+            parser.apply(cell).ifPresent(period -> examples.putIfAbsent(period.length(), cell)));
     NamedPeriod.Length length = examples.firstKey();
     String example = examples.firstEntry().getValue();
     String start = parser.apply(example).orElseThrow().start().toString();
@@ -231,7 +228,7 @@ final class TimeForms {
                 .filter(column -> parts.indexOf(column) < 1)
                 .map(column -> parts.contains(column) ? first : cells.get(column.index()))
                 .toList();
-    String last = parts.get(parts.size() - 1).name();
+    String last = parts.getLast().name();
     String all = String.join(", ", parts.stream().map(TableColumn::name).toList());
     return new TableReshape(
         row.apply(table.names(), name),

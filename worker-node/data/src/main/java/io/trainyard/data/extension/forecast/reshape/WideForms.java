@@ -72,7 +72,7 @@ final class WideForms {
       return Optional.empty();
     }
     String first = top.get(across.get(0).index());
-    String last = top.get(across.get(across.size() - 1).index());
+    String last = top.get(across.getLast().index());
     String time =
         across.equals(parts) ? "period" : NamedPeriod.isYear(first) ? "year" : TimeParts.NAME;
     String value = label == null || label.equals(ALL) ? VALUE : label;
@@ -147,13 +147,12 @@ final class WideForms {
             .count();
     Stream<List<String>> measures =
         numbers.stream()
-            .map(
-                column ->
-                    MEASURE
-                        .matcher(column.name().toLowerCase(Locale.ROOT))
-                        .results()
-                        .map(MatchResult::group)
-                        .toList());
+            .map(column ->
+                MEASURE
+                    .matcher(column.name().toLowerCase(Locale.ROOT))
+                    .results()
+                    .map(MatchResult::group)
+                    .toList());
     return numbers.stream().filter(column -> column.profile().varies()).count() > 1
         && (asked == null || asked.combine() != ReadingOptions.Combine.COUNT)
         && times >= 0.95 * head.rows().size()
@@ -169,10 +168,8 @@ final class WideForms {
       DataWarning note) {
     int[] kept =
         table.head().columns().stream()
-            .filter(
-                column ->
-                    !across.contains(column)
-                        && !TotalsRowDetection.isTotal(top.get(column.index())))
+            .filter(column ->
+                !across.contains(column) && !TotalsRowDetection.isTotal(top.get(column.index())))
             .mapToInt(TableColumn::index)
             .toArray();
     BiFunction<List<String>, List<String>, List<String>> row =
@@ -186,11 +183,10 @@ final class WideForms {
         names,
         cells ->
             across.stream()
-                .map(
-                    column ->
-                        List.of(
-                            top.get(column.index()),
-                            FLAGS.matcher(cells.get(column.index())).replaceFirst("")))
+                .map(column ->
+                    List.of(
+                        top.get(column.index()),
+                        FLAGS.matcher(cells.get(column.index())).replaceFirst("")))
                 .filter(pair -> !pair.get(1).isEmpty() && !cells.equals(top))
                 .map(pair -> row.apply(cells, pair))
                 .toList(),

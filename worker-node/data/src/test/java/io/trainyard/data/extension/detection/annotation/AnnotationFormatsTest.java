@@ -33,7 +33,8 @@ class AnnotationFormatsTest extends AnnotatedFixture {
             """
             {"annotations":[«{"image_id":#,"category_id":1,"segmentation":[[1,2]],"bbox":[10,10,30,20]}»,],
             "images":[«{"id":#,"file_name":"C:\\\\data\\\\0123abcd-#.jpg","width":100,"height":50}»,],
-            "categories":[{"id":0,"name":"parts"},{"id":1,"name":"nut"}]}"""),
+            "categories":[{"id":0,"name":"parts"},{"id":1,"name":"nut"}]}\
+            """),
         Arguments.of(
             "Pascal VOC",
             "Annotations/#.xml",
@@ -50,12 +51,14 @@ class AnnotationFormatsTest extends AnnotatedFixture {
             "annotations.xml",
             """
             <annotations>«<image name="#.jpg" width="100" height="50">
-            <box label="nut" xtl="15" ytl="5" xbr="35" ybr="35" rotation="90"/></image>»</annotations>"""),
+            <box label="nut" xtl="15" ytl="5" xbr="35" ybr="35" rotation="90"/></image>»</annotations>\
+            """),
         Arguments.of(
             "CVAT XML",
             "annotations.xml",
             """
-            <annotations>«<image name="#.jpg"><polygon label="nut" points="10,10;40,20;20,30"/></image>»</annotations>"""),
+            <annotations>«<image name="#.jpg"><polygon label="nut" points="10,10;40,20;20,30"/></image>»</annotations>\
+            """),
         Arguments.of("YOLO", "labels/#.txt", "\uFEFF1 0.25 0.4 0.3 0.4 0.99\r\n\r\n"),
         Arguments.of(
             "CVAT XML",

@@ -86,9 +86,10 @@ class BoxDatasetTest extends AnnotatedFixture {
 
   private static String withCrowds(int category) {
     return """
-        {"images":[«{"id":#,"file_name":"#.jpg"}»,],"annotations":[{"image_id":0,"iscrowd":1,"category_id":9,"bbox":[1,1,9,9]},
-        {"image_id":0,"iscrowd":1,"category_id":%1$d,"segmentation":{"counts":[1]},"bbox":[50,0,50,50]},
-        «{"image_id":#,"category_id":%1$d,"bbox":[10,10,30,20]}»,]}"""
+    {"images":[«{"id":#,"file_name":"#.jpg"}»,],"annotations":[{"image_id":0,"iscrowd":1,"category_id":9,"bbox":[1,1,9,9]},
+    {"image_id":0,"iscrowd":1,"category_id":%1$d,"segmentation":{"counts":[1]},"bbox":[50,0,50,50]},
+    «{"image_id":#,"category_id":%1$d,"bbox":[10,10,30,20]}»,]}\
+    """
         .formatted(category);
   }
 

@@ -62,15 +62,14 @@ class BoxReadingTest extends AnnotatedFixture {
   void portraitsThatWouldFitAsCornersKeepTheirLayout(BoxForm form, int left) {
     Random random = new Random(1);
     Stream<DrawnBox> portraits =
-        Stream.generate(
-            () ->
-                DrawnBox.of(
-                    "face",
-                    form,
-                    left + random.nextInt(20),
-                    left + random.nextInt(60),
-                    random.nextInt(280, 340),
-                    random.nextInt(350, 400)));
+        Stream.generate(() ->
+            DrawnBox.of(
+                "face",
+                form,
+                left + random.nextInt(20),
+                left + random.nextInt(60),
+                random.nextInt(280, 340),
+                random.nextInt(350, 400)));
 
     assertThat(notesFor(portraits.limit(60).toList()))
         .containsExactly(

@@ -97,10 +97,9 @@ record OnnxBoxDecoder(OnnxGraph graph, BoxGrid grid, ItemShape picture) {
     String shared =
         area(
             IntStream.range(0, BoxGrid.SIDES)
-                .mapToObj(
-                    side ->
-                        graph.apply(
-                            side < 2 ? "Max" : "Min", ofWinners.get(side), ofCandidates.get(side)))
+                .mapToObj(side ->
+                    graph.apply(
+                        side < 2 ? "Max" : "Min", ofWinners.get(side), ofCandidates.get(side)))
                 .toList());
     String union =
         graph.apply("Sub", graph.apply("Add", area(ofWinners), area(ofCandidates)), shared);

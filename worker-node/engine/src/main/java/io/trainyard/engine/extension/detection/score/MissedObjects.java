@@ -110,10 +110,9 @@ public record MissedObjects(
         .filter(row -> row.ap50() != null && row.ap50() < POOR_AP50)
         .filter(row -> isClearlyBelow(recall(row), recall(largest).value()))
         .min(Comparator.comparingDouble(row -> recall(row).value()))
-        .map(
-            row ->
-                FindingCode.RARE_OBJECTS_MISSED.with(
-                    Remedy.none(), row.name(), (int) row.items(), (int) row.correct()));
+        .map(row ->
+            FindingCode.RARE_OBJECTS_MISSED.with(
+                Remedy.none(), row.name(), (int) row.items(), (int) row.correct()));
   }
 
   private static boolean isClearlyBelow(Recall recall, double other) {

@@ -46,12 +46,11 @@ record MistakeGallery(List<String> classNames) {
   private AssessedItem describe(ItemPosition position, MatchedPicture picture) {
     Stream<ObjectBox> predicted =
         picture.matches().stream()
-            .map(
-                match ->
-                    shown(
-                        match.box(),
-                        rounded(match.box().probability()),
-                        match.isHit() ? ObjectBox.FOUND : ObjectBox.INVENTED));
+            .map(match ->
+                shown(
+                    match.box(),
+                    rounded(match.box().probability()),
+                    match.isHit() ? ObjectBox.FOUND : ObjectBox.INVENTED));
     Stream<ObjectBox> missed =
         picture.missed().stream().map(object -> shown(object, null, ObjectBox.MISSED));
     return new AssessedItem(

@@ -54,13 +54,11 @@ record BlendWeights(int stage, float boosted, float forest) {
         items.isEmpty() ? 1 : PENALTY_ITEMS * error.applyAsDouble(equal) / effectiveItems;
     return IntStream.rangeClosed(0, GRID_STEPS)
         .boxed()
-        .flatMap(
-            boosted ->
-                IntStream.rangeClosed(0, GRID_STEPS - boosted)
-                    .mapToObj(
-                        forest ->
-                            new BlendWeights(
-                                stage, (float) boosted / GRID_STEPS, (float) forest / GRID_STEPS)))
+        .flatMap(boosted ->
+            IntStream.rangeClosed(0, GRID_STEPS - boosted)
+                .mapToObj(forest ->
+                    new BlendWeights(
+                        stage, (float) boosted / GRID_STEPS, (float) forest / GRID_STEPS)))
         .min(
             Comparator.comparingDouble(
                 choice -> error.applyAsDouble(choice) + penalty * choice.inequality()))

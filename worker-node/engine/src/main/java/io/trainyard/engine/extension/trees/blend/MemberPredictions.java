@@ -24,9 +24,8 @@ record MemberPredictions(
   /** Returns the number of boosted trees at each stage. The last stage has all trees. */
   static int[] counts(TreeEnsemble boosted) {
     return IntStream.range(0, STAGES)
-        .map(
-            stage ->
-                (int) Math.ceil(boosted.treeCount() / StrictMath.pow(GROWTH, STAGES - 1 - stage)))
+        .map(stage ->
+            (int) Math.ceil(boosted.treeCount() / StrictMath.pow(GROWTH, STAGES - 1 - stage)))
         .toArray();
   }
 

@@ -189,13 +189,12 @@ public record TreeBlend(
     List<float[][]> ofForest =
         forest.stagedPredict(batch.features(), starts, new int[] {forest.treeCount()});
     return IntStream.range(0, starts.length)
-        .mapToObj(
-            i ->
-                new MemberPredictions(
-                    held.get(i),
-                    target().targetsFor(held.get(i).label()[0]),
-                    ofBoosted.get(i),
-                    ofForest.get(i)[0]))
+        .mapToObj(i ->
+            new MemberPredictions(
+                held.get(i),
+                target().targetsFor(held.get(i).label()[0]),
+                ofBoosted.get(i),
+                ofForest.get(i)[0]))
         .toList();
   }
 

@@ -30,9 +30,8 @@ class MeanAveragePrecisionTest {
         new SimulatedDetector(new Random(seed), classes, mostObjects, grid).pictures(count);
     MeanAveragePrecision map = new MeanAveragePrecision(classes);
 
-    pictures.forEach(
-        picture ->
-            map.add(PictureBoxes.ofLabel(picture.label()), ClassBox.ofOutputs(picture.outputs())));
+    pictures.forEach(picture ->
+        map.add(PictureBoxes.ofLabel(picture.label()), ClassBox.ofOutputs(picture.outputs())));
 
     assertThat(map.map50()).isCloseTo(map50, within(1e-8));
     assertThat(
@@ -48,11 +47,10 @@ class MeanAveragePrecisionTest {
     List<MatchedPicture> pictures =
         new SimulatedDetector(new Random(seed), classes, mostObjects, 32)
             .pictures(count).stream()
-                .map(
-                    picture ->
-                        MatchedPicture.of(
-                            SimulatedDetector.withCrowds(PictureBoxes.ofLabel(picture.label())),
-                            ClassBox.ofOutputs(picture.outputs())))
+                .map(picture ->
+                    MatchedPicture.of(
+                        SimulatedDetector.withCrowds(PictureBoxes.ofLabel(picture.label())),
+                        ClassBox.ofOutputs(picture.outputs())))
                 .toList();
 
     assertThat(MeanAveragePrecision.of(pictures, classes)).isCloseTo(map50, within(1e-8));

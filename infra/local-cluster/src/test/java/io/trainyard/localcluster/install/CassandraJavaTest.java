@@ -12,14 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ServiceJavaTest {
-  private static final JavaInstallation NEWER =
-      new JavaInstallation(Path.of("/jdk-25/bin/java"), "25.0.1+8");
+class CassandraJavaTest {
 
   @TempDir Path root;
 
   private Optional<Path> found(Map<String, String> environment) {
-    return new ServiceJava(NEWER, environment, root, root.resolve("home/ada"))
+    return new CassandraJava(root.resolve("runtime"), environment, root, root.resolve("home/ada"))
         .find()
         .map(JavaInstallation::executable);
   }
@@ -34,10 +32,11 @@ class ServiceJavaTest {
   }
 
   @Test
-  void theJavaOfThisProcessIsUsedIfItFits() {
-    JavaInstallation own = new JavaInstallation(Path.of("/jdk-17/bin/java"), "17.0.12+7");
+  void prefersTheJavaThatAPackageContains() throws IOException {
+    install("usr/lib/jvm/java-17", "JAVA_VERSION=\"17\"\n");
+    Path packaged = install("runtime/cassandra", "JAVA_VERSION=\"17\"\n");
 
-    assertThat(new ServiceJava(own, Map.of(), root, root).find()).contains(own);
+    assertThat(found(Map.of())).contains(packaged);
   }
 
   @ParameterizedTest

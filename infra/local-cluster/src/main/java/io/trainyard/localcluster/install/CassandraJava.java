@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.install;
 
+import io.trainyard.localcluster.LocalClusterException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -13,11 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the Java for the services of the local cluster. Cassandra 5 needs the security manager,
- * which Java 18 turned off and Java 24 removed, so all services use Java 17. Without one, the
- * workers of a joined computer run on a later version, as the command and the control center do.
+ * Finds a Java 17 for Cassandra. Cassandra 5 needs the security manager, which Java 18 turned off
+ * and Java 24 removed. All other processes use the Java of this one.
  */
-public final class ServiceJava {
+public final class CassandraJava {
   static final int NEEDED = 17;
 
   /** Where {@link JavaDownload} puts a Java, in the user's folder. */
@@ -39,7 +39,7 @@ public final class ServiceJava {
           "opt/homebrew/opt/openjdk@17/libexec",
           "usr/local/opt/openjdk@17/libexec");
 
-  private final JavaInstallation own;
+  private final Path ownHome;
   private final Map<String, String> environment;
   private final Path root;
   private final Path userHome;
@@ -47,37 +47,43 @@ public final class ServiceJava {
   /**
    * @param root the root folder of the file system, which tests replace
    */
-  ServiceJava(JavaInstallation own, Map<String, String> environment, Path root, Path userHome) {
-    this.own = own;
+  CassandraJava(Path ownHome, Map<String, String> environment, Path root, Path userHome) {
+    this.ownHome = ownHome;
     this.environment = environment;
     this.root = root;
     this.userHome = userHome;
   }
 
-  public static ServiceJava ofThisMachine() {
-    return new ServiceJava(
-        JavaInstallation.ofThisProcess(),
+  public static CassandraJava ofThisMachine() {
+    return new CassandraJava(
+        Path.of(System.getProperty("java.home")),
         System.getenv(),
         Path.of("/"),
         Path.of(System.getProperty("user.home", "")));
   }
 
-  /** The Java of this process if it fits, otherwise an installed one that does. */
   public Optional<JavaInstallation> find() {
-    return own.feature() == NEEDED
-        ? Optional.of(own)
-        : homes()
-            .flatMap(home -> JavaInstallation.in(home).stream())
-            .filter(java -> java.feature() == NEEDED)
-            .findFirst();
+    return homes()
+        .flatMap(home -> JavaInstallation.in(home).stream())
+        .filter(java -> java.feature() == NEEDED)
+        .findFirst();
+  }
+
+  public JavaInstallation require() {
+    return find()
+        .orElseThrow(() ->
+            new LocalClusterException(
+                "Cassandra needs Java 17, and this computer has none. `trainyard up` downloads it."));
   }
 
   private Stream<Path> homes() {
+    // The packages for Linux and macOS contain it inside their own Java.
+    Stream<Path> packaged = Stream.of(ownHome.resolve("cassandra"));
     Stream<Path> chosen =
-        Stream.ofNullable(environment.get("JAVA_HOME")).flatMap(ServiceJava::folderNamed);
+        Stream.ofNullable(environment.get("JAVA_HOME")).flatMap(CassandraJava::folderNamed);
     Stream<Path> onPath =
         Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
-            .flatMap(ServiceJava::folderNamed)
+            .flatMap(CassandraJava::folderNamed)
             .flatMap(folder -> homeOf(CurrentJava.in(folder)).stream());
     Stream<Path> ofSystem =
         SYSTEM_FOLDERS.stream().flatMap(folder -> foldersIn(root.resolve(folder)).stream());
@@ -91,7 +97,8 @@ public final class ServiceJava {
                 Stream.of(userHome.resolve(MAC_FOLDERS.get(0))))
             .flatMap(folder -> foldersIn(folder).stream())
             .map(folder -> folder.resolve(MAC_HOME));
-    return Stream.of(chosen, onPath, ofSystem, ofUser, downloaded, ofMac).flatMap(homes -> homes);
+    return Stream.of(packaged, chosen, onPath, ofSystem, ofUser, downloaded, ofMac)
+        .flatMap(homes -> homes);
   }
 
   /** On Windows, a variable can contain characters that no path may have. */
