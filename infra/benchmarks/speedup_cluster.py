@@ -8,12 +8,9 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TypeVar
 
 from computers import Computer, Room, simulated
 
-Item = TypeVar("Item")
-Result = TypeVar("Result")
 PATIENCE_SECONDS = 600
 # More Java programs that start at once would exceed their timeouts on two cores.
 STARTS_AT_ONCE = 3
@@ -84,7 +81,7 @@ def wait_until(condition: Callable[[], bool], what: str) -> None:
         time.sleep(1)
 
 
-def in_parallel(
+def in_parallel[Item, Result](
     action: Callable[[Item], Result], items: Iterable[Item], threads: int
 ) -> list[Result]:
     with ThreadPoolExecutor(threads) as pool:

@@ -11,7 +11,7 @@ import random
 import sys
 import uuid
 from collections.abc import Callable
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -56,7 +56,7 @@ COLUMNS: dict[str, tuple[Any, Callable[[int], Any]]] = {
     "at_ms": (pa.timestamp("ms"), in_millis),
     "at_us": (pa.timestamp("us"), moment),
     "at_ns": (pa.timestamp("ns"), moment),
-    "zoned": (pa.timestamp("us", "Asia/Tokyo"), lambda i: moment(i).replace(tzinfo=timezone.utc)),
+    "zoned": (pa.timestamp("us", "Asia/Tokyo"), lambda i: moment(i).replace(tzinfo=UTC)),
     "nothing": (pa.string(), lambda i: None),
 }
 UNREAD: dict[str, tuple[Any, Callable[[int], Any]]] = {

@@ -50,7 +50,8 @@ def main() -> None:
             print(f"{step} steps, {plain.seconds:.1f} s: {len(samples)} samples add {added:.1%}")
     watcher.close()
     states = (it.model.state_dict().values() for it in (plain, watched))
-    print("The weights are", "identical." if all(map(torch.equal, *states)) else "DIFFERENT.")
+    same = all(map(torch.equal, *states, strict=True))
+    print("The weights are", "identical." if same else "DIFFERENT.")
 
 
 if __name__ == "__main__":

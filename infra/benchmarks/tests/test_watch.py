@@ -89,7 +89,7 @@ def test_weights_and_random_state_keep_their_bits(reports: Reports) -> None:
         train(model, optimizer, 30)
         states.append([*model.state_dict().values(), torch.get_rng_state()])
     assert [it["at"] for it in reports] == [1, 2, 3, 5, 8, 12, 18, 27]
-    assert all(map(torch.equal, *states))
+    assert all(map(torch.equal, *states, strict=True))
 
 
 def test_rows_follow_the_calls_and_have_the_figures_of_the_step(reports: Reports) -> None:

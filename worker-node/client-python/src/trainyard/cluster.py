@@ -20,7 +20,7 @@ _WITHOUT_DOWNLOAD = ("CHOSE_WITHOUT_WEIGHTS", "CHOSE_STORED_ENCODER", "FORECASTE
 
 def connect(
     address: str | None = None, token: str | None = None, *, patience: float = 120
-) -> "Cluster":
+) -> Cluster:
     """Connects to the cluster that the command line uses, or to `address`: an invitation, or a
     master with its `token`.
 
@@ -74,7 +74,7 @@ class Cluster:
     def __init__(self, rest: Rest) -> None:
         self._rest = rest
 
-    def __enter__(self) -> "Cluster":
+    def __enter__(self) -> Cluster:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -7,7 +7,7 @@ import math
 import re
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Any, Protocol, TypeVar, runtime_checkable
+from typing import Any, Protocol, runtime_checkable
 
 import numpy as np
 import pandas as pd
@@ -15,8 +15,6 @@ from pandas.api.types import is_float
 
 from .errors import TrainyardError
 from .rest import Json
-
-_T = TypeVar("_T")
 
 
 @runtime_checkable
@@ -26,7 +24,7 @@ class Convertible(Protocol):
     def to_pandas(self) -> pd.DataFrame: ...
 
 
-def as_pandas(data: Convertible | _T) -> pd.DataFrame | _T:
+def as_pandas[T](data: Convertible | T) -> pd.DataFrame | T:
     return data.to_pandas() if isinstance(data, Convertible) else data
 
 
@@ -75,7 +73,7 @@ def write(frame: pd.DataFrame, file: Path | io.StringIO) -> None:
     )
 
 
-def _cells(column: "pd.Series[Any]") -> "pd.Series[Any]":
+def _cells(column: pd.Series[Any]) -> pd.Series[Any]:
     if isinstance(column.dtype, pd.PeriodDtype):
         column = column.dt.to_timestamp()
     if isinstance(column.dtype, pd.DatetimeTZDtype):

@@ -35,7 +35,7 @@ class Gateway:
         self.trust.verify_flags = ssl.VerifyFlags(ssl.VERIFY_X509_PARTIAL_CHAIN | _ANY_TIME)
 
     @classmethod
-    def of_invitation(cls, text: str) -> "Gateway":
+    def of_invitation(cls, text: str) -> Gateway:
         """Accepts the line breaks and quotes that a chat or a mail can add."""
         parts = _INVITATION.fullmatch(text.strip().strip("`\"'”"))
         whole = "".join(parts[3].split()) if parts else ""

@@ -137,7 +137,7 @@ class Model:
         """The filters that receive a picture, as arrays (filters, height, width, colours)."""
         return explanation.layers(self._rest.get(f"{self._route}/filters"))
 
-    def train_again(self, dataset: str | None = None, *, progress: bool = True) -> "Model":
+    def train_again(self, dataset: str | None = None, *, progress: bool = True) -> Model:
         """Trains on the newest version of the dataset, or on this one, with the same settings.
 
         For another dataset, the cluster chooses again the settings that you have not given, and a
@@ -152,7 +152,7 @@ class Model:
         run = self._rest.create(path("runs", model["runId"], "clone"), {"dataset": dataset})
         return Run(self._rest, run["runId"]).wait(progress=progress)
 
-    def improvement(self, since: "Model | str | None" = None) -> Json:
+    def improvement(self, since: Model | str | None = None) -> Json:
         """Whether this model is better than `since`, by default the one it was trained again from.
 
         `sentence` says it in words, and `outcome` is better, worse, withinNoise or unknown.

@@ -34,7 +34,7 @@ class Network:
     findings: list[Json]
 
     @classmethod
-    def of(cls, answer: Json) -> "Network":
+    def of(cls, answer: Json) -> Network:
         rows = [
             {"iteration": sample["iteration"], **layer}
             for sample in answer["samples"]

@@ -72,7 +72,7 @@ def predict(
     return asker.files([file for path in paths for file in uploads.pictures_in(path)])
 
 
-def _in_memory(asker: "_Asker", new: object) -> pd.DataFrame | None:
+def _in_memory(asker: _Asker, new: object) -> pd.DataFrame | None:
     """The answers for Pillow images or an array, in their order; None for other items."""
     with tempfile.TemporaryDirectory() as scratch:
         file = Path(scratch) / "pictures"
@@ -83,7 +83,7 @@ def _in_memory(asker: "_Asker", new: object) -> pd.DataFrame | None:
     return None
 
 
-def _listed(asker: "_Asker", folder: Path) -> pd.DataFrame | None:
+def _listed(asker: _Asker, folder: Path) -> pd.DataFrame | None:
     """The answers in the order of a table in the folder, if the master finds that it lists them."""
     if not folder.is_dir() or all(
         f.suffix.lower() not in _TABLES for f in uploads.files_in(folder)
@@ -98,7 +98,7 @@ def _listed(asker: "_Asker", folder: Path) -> pd.DataFrame | None:
 
 
 def _forecast(
-    asker: "_Asker", history: Items | None, preparation: Json, totals: bool
+    asker: _Asker, history: Items | None, preparation: Json, totals: bool
 ) -> pd.DataFrame:
     time = preparation["source"]["timeColumn"]
     if history is None:
@@ -211,13 +211,13 @@ class _Asker:
         return answers
 
 
-def as_classes(cells: "pd.Series[str]", classes: list[str]) -> "pd.Series[Any]":
+def as_classes(cells: pd.Series[str], classes: list[str]) -> pd.Series[Any]:
     """Numbers and truth values get their type back, so that they compare with the label."""
     values: list[Any] = classes
     for parse in (int, float, {"True": True, "False": False}.__getitem__):
         try:
             parsed = [parse(name) for name in classes]
-        except (ValueError, KeyError):
+        except ValueError, KeyError:
             continue
         if [str(value).removesuffix(".0") for value in parsed] == classes:
             values = parsed

@@ -46,7 +46,7 @@ def takes_pictures(inputs: Json) -> bool:
     return "fit" in inputs.get("preparation", {})
 
 
-def is_row(series: "pd.Series[Any]", inputs: Json) -> bool:
+def is_row(series: pd.Series[Any], inputs: Json) -> bool:
     """A series can also be a column of texts or paths, whose index names no learned column."""
     table = inputs.get("preparation", {})
     learned = {column["name"] for column in table.get("inputs", []) + table.get("texts", [])}

@@ -65,7 +65,7 @@ def _is_one_series(frame: pd.DataFrame) -> bool:
     return len(frame.columns) == 2 and len(others.columns) == 1 and _is_quantity(others.iloc[:, 0])
 
 
-def _is_quantity(column: "pd.Series[Any]") -> bool:
+def _is_quantity(column: pd.Series[Any]) -> bool:
     return column.dtype.kind in "iuf" and column.nunique() > _FEW_NUMBERS
 
 

@@ -50,7 +50,7 @@ def _commit() -> str | None:
             timeout=_GIT_SECONDS,
             check=True,
         ).stdout
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None
     found = re.search(rb"^# branch\.oid ([0-9a-f]{40,64})", status, re.MULTILINE)
     dirty = "-dirty" if re.search(rb"^[12u] ", status, re.MULTILINE) else ""

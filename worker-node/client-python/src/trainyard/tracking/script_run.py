@@ -31,7 +31,7 @@ def init(
     address: str | None = None,
     token: str | None = None,
     patience: float = 10,
-) -> "ScriptRun":
+) -> ScriptRun:
     """Begins a run for this script, without waiting for the cluster.
 
     `config` is a dict, a dataclass, or an object such as the result of argparse. `address` and
@@ -77,13 +77,13 @@ class ScriptRun:
         self._step = -1
         self._patience = 0.0
 
-    def __enter__(self) -> "ScriptRun":
+    def __enter__(self) -> ScriptRun:
         return self
 
     def __exit__(self, _kind: object, error: BaseException | None, _trace: object) -> None:
         self._finish(endings.of(error), float("inf"))
 
-    def __reduce__(self) -> tuple[type["ScriptRun"], tuple[()]]:
+    def __reduce__(self) -> tuple[type[ScriptRun], tuple[()]]:
         """A model or a dataset that holds the run can still be saved, or sent to a worker."""
         return ScriptRun, ()
 

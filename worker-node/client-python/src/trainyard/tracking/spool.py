@@ -39,7 +39,7 @@ class Spool:
         self._open_bytes = 0
 
     @classmethod
-    def create(cls, parent: Path, request: Json) -> "Spool":
+    def create(cls, parent: Path, request: Json) -> Spool:
         spool = cls(parent / f"trainyard-{uuid.uuid4().hex}")
         spool.folder.mkdir(mode=0o700, parents=True)
         (spool.folder / "lock").touch()
@@ -48,7 +48,7 @@ class Spool:
         return spool
 
     @classmethod
-    def abandoned(cls, parent: Path) -> Iterator["Spool"]:
+    def abandoned(cls, parent: Path) -> Iterator[Spool]:
         """Locks, one after the other, the spools whose scripts have exited."""
         for begin in sorted(parent.glob(f"trainyard-{'[0-9a-f]' * 32}/begin.json")):
             spool = cls(begin.parent)
@@ -71,7 +71,7 @@ class Spool:
         """None if it is missing, or if a power cut has left it incomplete."""
         try:
             request: Json = json.loads((self.folder / f"{name}.json").read_bytes())
-        except (FileNotFoundError, ValueError):
+        except FileNotFoundError, ValueError:
             return None
         return request
 

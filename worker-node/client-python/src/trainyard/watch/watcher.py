@@ -43,7 +43,7 @@ class Watcher:
         model: torch.nn.Module,
         optimizer: Any,
         report: Callable[[Json, Json], None],
-        earlier: "Watcher | None" = None,
+        earlier: Watcher | None = None,
     ) -> None:
         # An older PyTorch must fail here, before there is a hook that would fail in each step.
         _is_recording()

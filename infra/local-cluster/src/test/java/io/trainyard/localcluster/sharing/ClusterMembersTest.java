@@ -135,14 +135,14 @@ class ClusterMembersTest {
     cluster.arrived("gone");
     cluster.arrived("gone");
     cluster.remove(List.of(), cluster.content().computers());
-    unused = cluster.join(invitation, "starting", null, null);
+    var _ = cluster.join(invitation, "starting", null, null);
 
     ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
 
     Instant until = clock.now.plus(Duration.ofMinutes(90));
     assertThat(again.invitations())
         .containsExactly(new OpenInvitation(idOf(invitation), null, 3, 1, until));
-    unused = again.join(invitation, "last", null, null);
+    var _ = again.join(invitation, "last", null, null);
     assertThatThrownBy(() -> again.join(invitation, "late", null, null))
         .hasMessageStartingWith("The invitation is full: all its 3 places are taken;");
   }
@@ -211,8 +211,8 @@ class ClusterMembersTest {
     String revoked = cluster.invite(null, DEFAULT);
     cluster.arrived(admissions.join(room, "connected").computer());
     var _ = admissions.join(room, "absent");
-    unused = admissions.join(revoked, "unwanted");
-    unused = admissions.join(cluster.invite(null, new InvitationLimits(1, 60)), "single");
+    var _ = admissions.join(revoked, "unwanted");
+    var _ = admissions.join(cluster.invite(null, new InvitationLimits(1, 60)), "single");
     cluster.revoke(idOf(revoked));
 
     clock.now = clock.now.plus(ClusterMembers.PLACE_HELD);
