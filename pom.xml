@@ -59,7 +59,7 @@
       - JavaCPP, OpenBLAS: these are the ones that DL4J was built against;
       - ONNX Runtime, DJL's tokenizers: they lack the library for Macs with Intel processors.
     -->
-    <openjfx.version>27.0.1</openjfx.version>
+    <openjfx.version>27.0.1.1</openjfx.version>
     <controlsfx.version>11.2.7</controlsfx.version>
     <jfreechart-fx.version>2.0.2</jfreechart-fx.version>
     <atlantafx.version>3.0.0</atlantafx.version>
@@ -556,7 +556,8 @@
                 <arg>-XDprocloader=SharedPluginLoader</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.trainyard -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</arg>
+                <!-- MixedMutabilityReturnType asks for Guava's collections, which we do not use. -->
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.trainyard -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -40,7 +40,7 @@ public final class ModelCommand extends CommandGroup {
   private static final String TOKENIZER =
       "It takes tokens: export to a .zip file to get the tokenizer and programs that use it.";
 
-  private enum Format {
+  enum Format {
     ONNX
   }
 

@@ -1,4 +1,5 @@
 package io.trainyard.store.testing;
+import java.net.InetAddress;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,7 @@ public final class ClosedPort {
   private static Socket bind() {
     try {
       Socket socket = new Socket();
-      socket.bind(new InetSocketAddress("127.0.0.1", 0));
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       return socket;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -28,7 +28,7 @@ final class BusyTime {
   Thread watch(Thread thread) {
     if (threads.isThreadContentionMonitoringSupported()) {
       threads.setThreadContentionMonitoringEnabled(true);
-      watched = new Watched(thread.getId(), nanoTime.getAsLong());
+      watched = new Watched(thread.threadId(), nanoTime.getAsLong());
     }
     return thread;
   }
