@@ -56,7 +56,7 @@ final class FlagLayer extends Pane {
     List<LabelArea> taken = new ArrayList<>();
     List<ChartFlag> byWeight =
         flags.stream()
-            .sorted(Comparator.comparing(ChartFlag::kind).thenComparing(ChartFlag::iteration))
+            .sorted(Comparator.comparing(ChartFlag::kind).thenComparingLong(ChartFlag::iteration))
             .toList();
     for (ChartFlag flag : byWeight) {
       double x = Math.round(plotArea.pixelAt(position.applyAsDouble(flag))) + 0.5;

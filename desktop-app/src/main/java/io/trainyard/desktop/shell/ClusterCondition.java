@@ -24,21 +24,24 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
     ConnectionState state = context.connection().state().get();
     ClusterSnapshot snapshot = context.snapshot();
     ClusterView view = snapshot.cluster();
-    if (state instanceof ConnectionState.NoCluster none && !none.starting()) {
-      return of(texts, StatusTone.NEUTRAL, "off", texts.get("shell.noCluster"));
-    } else if (state instanceof ConnectionState.Stopping) {
-      return of(texts, StatusTone.NEUTRAL, "stopping", texts.get("shell.stopping"));
-    } else if (state instanceof ConnectionState.Refused) {
-      return of(texts, StatusTone.DANGER, "refused", texts.get("shell.wrongToken"));
-    } else if (state instanceof ConnectionState.OtherVersion) {
-      return of(texts, StatusTone.DANGER, "refused", texts.get("shell.otherVersion"));
-    } else if (state instanceof ConnectionState.Lost lost) {
-      String age = texts.formats().ago(lost.since(), context.clock().instant());
-      return of(texts, StatusTone.DANGER, "lost", texts.get("shell.lastAnswer", age));
-    }
-    return state instanceof ConnectionState.Connected && view != null
-        ? connected(texts, view, snapshot.isEmbedded())
-        : of(texts, StatusTone.NEUTRAL, "connecting", texts.get("shell.connecting"));
+    return switch (state) {
+      case ConnectionState.NoCluster none when !none.starting() ->
+          of(texts, StatusTone.NEUTRAL, "off", texts.get("shell.noCluster"));
+      case ConnectionState.Stopping _ ->
+          of(texts, StatusTone.NEUTRAL, "stopping", texts.get("shell.stopping"));
+      case ConnectionState.Refused _ ->
+          of(texts, StatusTone.DANGER, "refused", texts.get("shell.wrongToken"));
+      case ConnectionState.OtherVersion _ ->
+          of(texts, StatusTone.DANGER, "refused", texts.get("shell.otherVersion"));
+      case ConnectionState.Lost lost -> {
+        String age = texts.formats().ago(lost.since(), context.clock().instant());
+        yield of(texts, StatusTone.DANGER, "lost", texts.get("shell.lastAnswer", age));
+      }
+      default ->
+          state instanceof ConnectionState.Connected && view != null
+              ? connected(texts, view, snapshot.isEmbedded())
+              : of(texts, StatusTone.NEUTRAL, "connecting", texts.get("shell.connecting"));
+    };
   }
 
   private static ClusterCondition connected(

@@ -20,7 +20,6 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -117,18 +116,20 @@ final class QuickSearch {
 
   private void key(KeyEvent event) {
     int chosen = list.getSelectionModel().getSelectedIndex();
-    if (event.getCode() == KeyCode.ESCAPE) {
-      close();
-    } else if (event.getCode() == KeyCode.ENTER) {
-      choose();
-    } else if (event.getCode() == KeyCode.DOWN) {
-      list.getSelectionModel().select(Math.min(chosen + 1, list.getItems().size() - 1));
-      list.scrollTo(list.getSelectionModel().getSelectedIndex());
-    } else if (event.getCode() == KeyCode.UP) {
-      list.getSelectionModel().select(Math.max(chosen - 1, 0));
-      list.scrollTo(list.getSelectionModel().getSelectedIndex());
-    } else {
-      return;
+    switch (event.getCode()) {
+      case ESCAPE -> close();
+      case ENTER -> choose();
+      case DOWN -> {
+        list.getSelectionModel().select(Math.min(chosen + 1, list.getItems().size() - 1));
+        list.scrollTo(list.getSelectionModel().getSelectedIndex());
+      }
+      case UP -> {
+        list.getSelectionModel().select(Math.max(chosen - 1, 0));
+        list.scrollTo(list.getSelectionModel().getSelectedIndex());
+      }
+      default -> {
+        return;
+      }
     }
     event.consume();
   }

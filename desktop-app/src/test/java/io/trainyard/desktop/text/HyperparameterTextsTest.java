@@ -85,20 +85,21 @@ class HyperparameterTextsTest {
   }
 
   private static Object randomValue(HyperparameterType<?> type, Random random) {
-    if (type instanceof WholeNumber whole) {
-      return random.longs(1, whole.min(), whole.max()).sum();
-    } else if (type instanceof DecimalNumber number) {
-      return number.max() * (1 - random.nextDouble()) * Math.pow(10, -random.nextInt(9));
-    } else if (type instanceof WholeNumbers several) {
-      int count = 1 + random.nextInt(several.mostNumbers());
-      return IntStream.range(0, count).mapToObj(i -> 1 + random.nextInt(several.max())).toList();
-    } else if (type instanceof Choice choice) {
-      return choice.options().get(random.nextInt(choice.options().size()));
-    } else if (type instanceof HyperparameterType.Time) {
-      return TimeText.ofSeconds(1 + random.nextInt(100_000)).orElseThrow();
-    }
-    return type instanceof HyperparameterType.Layers
-        ? "dense " + (1 + random.nextInt(100)) + ", relu"
-        : random.nextBoolean();
+    return switch (type) {
+      case WholeNumber whole -> random.longs(1, whole.min(), whole.max()).sum();
+      case DecimalNumber number ->
+          number.max() * (1 - random.nextDouble()) * Math.pow(10, -random.nextInt(9));
+      case WholeNumbers several -> {
+        int count = 1 + random.nextInt(several.mostNumbers());
+        yield IntStream.range(0, count).mapToObj(i -> 1 + random.nextInt(several.max())).toList();
+      }
+      case Choice choice -> choice.options().get(random.nextInt(choice.options().size()));
+      case HyperparameterType.Time _ ->
+          TimeText.ofSeconds(1 + random.nextInt(100_000)).orElseThrow();
+      default ->
+          type instanceof HyperparameterType.Layers
+              ? "dense " + (1 + random.nextInt(100)) + ", relu"
+              : random.nextBoolean();
+    };
   }
 }

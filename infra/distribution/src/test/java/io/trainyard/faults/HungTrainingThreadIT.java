@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 @Tag("fault")
 @InBothModes
 class HungTrainingThreadIT extends FaultTest {
-  /** The name of the training thread in the node. */
-  private static final String TRAINING_THREAD = "run";
 
   HungTrainingThreadIT(Mode mode) {
     super(mode);
@@ -30,7 +28,7 @@ class HungTrainingThreadIT extends FaultTest {
     String worker = Objects.requireNonNull(before.worker());
     ProcessHandle process = cluster.processes().process(worker);
 
-    ThreadHangAgent.suspend(process.pid(), TRAINING_THREAD, cluster.cluster().home());
+    ThreadHangAgent.attach(process.pid(), cluster.cluster().home());
     long moment = FaultMeasurement.now();
     RunView second =
         cluster.awaitRun(

@@ -3,30 +3,36 @@ package io.trainyard.faults;
 import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeModel;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.instrument.ClassDefinition;
+import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** A Java agent that suspends threads of another JVM forever. */
+/** A Java agent that makes the training thread of a worker hang after its next step. */
 public final class ThreadHangAgent {
   private static final String CLASS = ThreadHangAgent.class.getName().replace('.', '/') + ".class";
 
   private ThreadHangAgent() {}
 
   /**
-   * Suspends the threads with this name.
-   *
    * @param folder for the agent's jar file
    */
-  static void suspend(long pid, String name, Path folder) throws Exception {
+  static void attach(long pid, Path folder) throws Exception {
     Path jar = agent(folder);
     VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
     try {
-      machine.loadAgent(jar.toString(), name);
+      machine.loadAgent(jar.toString(), "io.trainyard.node.worker.training.EngineTrainingListener");
     } finally {
       machine.detach();
     }
@@ -38,6 +44,7 @@ public final class ThreadHangAgent {
     manifest
         .getMainAttributes()
         .put(new Attributes.Name("Agent-Class"), ThreadHangAgent.class.getName());
+    manifest.getMainAttributes().putValue("Can-Redefine-Classes", "true");
     Path jar = folder.resolve("hang.jar");
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest);
         InputStream self =
@@ -49,13 +56,33 @@ public final class ThreadHangAgent {
     return jar;
   }
 
-  /** Runs in the other JVM. */
-  @SuppressWarnings({"deprecation", "removal"})
-  public static void agentmain(String name) {
-    for (Thread thread : Thread.getAllStackTraces().keySet()) {
-      if (thread.getName().equals(name)) {
-        thread.suspend();
-      }
+  /** Runs in the other JVM. Java cannot suspend a thread, so this replaces a method. */
+  public static void agentmain(String className, Instrumentation jvm) throws Exception {
+    Class<?> type = Class.forName(className);
+    ClassFile files = ClassFile.of();
+    try (InputStream in = type.getResourceAsStream(type.getSimpleName() + ".class")) {
+      byte[] hanging =
+          files.transformClass(
+              files.parse(Objects.requireNonNull(in).readAllBytes()),
+              ClassTransform.transformingMethods(
+                  method -> method.methodName().equalsString("stepDone"),
+                  (method, part) -> {
+                    if (part instanceof CodeModel) {
+                      method.withCode(code ->
+                          code.invokestatic(
+                                  ClassDesc.of(ThreadHangAgent.class.getName()),
+                                  "hang",
+                                  ConstantDescs.MTD_void)
+                              .return_());
+                    } else {
+                      method.with(part);
+                    }
+                  }));
+      jvm.redefineClasses(new ClassDefinition(type, hanging));
     }
+  }
+
+  public static void hang() {
+    new Semaphore(0).acquireUninterruptibly();
   }
 }

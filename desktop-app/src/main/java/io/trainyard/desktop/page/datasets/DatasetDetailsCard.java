@@ -51,24 +51,27 @@ final class DatasetDetailsCard extends VBox {
     lines.getChildren().clear();
     buttons.getChildren().clear();
     String title = texts.get("datasets.checkedTitle");
-    if (entry instanceof DatasetEntry.Stored dataset) {
-      showStored(dataset);
-    } else if (entry instanceof DatasetEntry.Failed failed) {
-      boolean asks = !failed.classColumns().isEmpty();
-      title = texts.get(asks ? "datasets.classTitle" : "datasets.failedTitle");
-      if (asks) {
-        askForClass(failed);
-      } else {
-        showFailed(failed);
+    switch (entry) {
+      case DatasetEntry.Stored dataset -> showStored(dataset);
+      case DatasetEntry.Failed failed -> {
+        boolean asks = !failed.classColumns().isEmpty();
+        title = texts.get(asks ? "datasets.classTitle" : "datasets.failedTitle");
+        if (asks) {
+          askForClass(failed);
+        } else {
+          showFailed(failed);
+        }
       }
-    } else if (entry instanceof DatasetEntry.Uploading uploading) {
-      title = texts.get("datasets.upload", uploading.name());
-      Label progress = LabelFactory.muted("");
-      progress.textProperty().bind(uploading.task().message());
-      lines.getChildren().add(progress);
-      buttons.getChildren().add(Buttons.of(texts.get("datasets.cancel"), uploading.task()::cancel));
-    } else {
-      add(List.of(datasetTexts.facts(entry)));
+      case DatasetEntry.Uploading uploading -> {
+        title = texts.get("datasets.upload", uploading.name());
+        Label progress = LabelFactory.muted("");
+        progress.textProperty().bind(uploading.task().message());
+        lines.getChildren().add(progress);
+        buttons
+            .getChildren()
+            .add(Buttons.of(texts.get("datasets.cancel"), uploading.task()::cancel));
+      }
+      default -> add(List.of(datasetTexts.facts(entry)));
     }
     TitledCard card = new TitledCard(title, lines, buttons);
     card.setMinHeight(VBox.USE_PREF_SIZE);

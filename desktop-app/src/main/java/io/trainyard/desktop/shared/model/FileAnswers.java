@@ -64,26 +64,29 @@ final class FileAnswers {
 
   private void answer(ModelRow model, ModelDetails details, Given given) {
     GivenFiles files = given.files();
-    if (files instanceof GivenFiles.Whole whole) {
-      tableCard.start(model, details, whole.path(), this::showFailure);
-    } else if (files instanceof GivenFiles.Items && given.folder().isPresent()) {
-      tableCard.start(
-          model,
-          details,
-          given.folder().get(),
-          failure -> {
-            if (FileToClassify.listsNone(failure)) {
-              answer(model, details, new Given(files, Optional.empty()));
-            } else {
-              showFailure(failure);
-            }
-          });
-    } else if (files instanceof GivenFiles.Items items) {
-      pictures.start(model, items.files());
-      picturesCard.show(model, items.thumbnails(), details.label());
-      node.getChildren().setAll(picturesCard);
-    } else {
-      tableCard.showProblem(texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));
+    switch (files) {
+      case GivenFiles.Whole whole ->
+          tableCard.start(model, details, whole.path(), this::showFailure);
+      case GivenFiles.Items _ when given.folder().isPresent() ->
+          tableCard.start(
+              model,
+              details,
+              given.folder().get(),
+              failure -> {
+                if (FileToClassify.listsNone(failure)) {
+                  answer(model, details, new Given(files, Optional.empty()));
+                } else {
+                  showFailure(failure);
+                }
+              });
+      case GivenFiles.Items items -> {
+        pictures.start(model, items.files());
+        picturesCard.show(model, items.thumbnails(), details.label());
+        node.getChildren().setAll(picturesCard);
+      }
+      default ->
+          tableCard.showProblem(
+              texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));
     }
   }
 

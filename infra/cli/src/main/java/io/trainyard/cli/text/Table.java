@@ -65,7 +65,7 @@ public final class Table {
       IntStream.range(0, widths.length)
           .filter(column -> header.get(column).startsWith("~") && widths[column] > MIN_WIDTH)
           .boxed()
-          .max(Comparator.comparing(column -> widths[column]))
+          .max(Comparator.comparingInt(column -> widths[column]))
           .ifPresent(column -> widths[column]--);
     }
     Table fitted = new Table(header.toArray(String[]::new));

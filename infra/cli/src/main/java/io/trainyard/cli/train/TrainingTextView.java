@@ -137,24 +137,24 @@ final class TrainingTextView implements TrainingView {
 
   @Override
   public void event(StreamEvent event, FollowedRunState now) {
-    if (event instanceof StreamEvent.Unknown unknown) {
-      line(unknown.text());
-    } else if (event instanceof StreamEvent.Change change) {
-      // Only a polled run distinguishes a download, which has a bar, from other reasons to wait.
-      if (!polled || now.state() != RunState.QUEUED || shown != RunState.QUEUED) {
-        state(now.state(), now.reason() + more(change.change()), now.attempt());
+    switch (event) {
+      case StreamEvent.Unknown unknown -> line(unknown.text());
+      case StreamEvent.Change change -> {
+        // Only a polled run distinguishes a download, which has a bar, from other reasons to wait.
+        if (!polled || now.state() != RunState.QUEUED || shown != RunState.QUEUED) {
+          state(now.state(), now.reason() + more(change.change()), now.attempt());
+        }
       }
-    } else if (event instanceof StreamEvent.Point point) {
-      if (point.metric() instanceof Metric.Epoch epoch) {
-        epoch(epoch);
-        workers(now);
+      case StreamEvent.Point point -> {
+        if (point.metric() instanceof Metric.Epoch epoch) {
+          epoch(epoch);
+          workers(now);
+        }
+        findings.show(point.metric(), progress::clear);
+        progress.show(now);
       }
-      findings.show(point.metric(), progress::clear);
-      progress.show(now);
-    } else if (event instanceof StreamEvent.Log log && SHOWN_LEVELS.contains(log.line().level())) {
-      loud(log.line());
-    } else {
-      connection(event);
+      case StreamEvent.Log log when SHOWN_LEVELS.contains(log.line().level()) -> loud(log.line());
+      default -> connection(event);
     }
   }
 

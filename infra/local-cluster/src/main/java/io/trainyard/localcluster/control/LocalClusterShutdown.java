@@ -87,8 +87,10 @@ public final class LocalClusterShutdown {
       // Its answer to a repeated request is the status, and comes within seconds or never.
       return supervisorClient.down().map(LocalClusterShutdown::waitingFor).orElse(List.of());
     } catch (IOException | LocalClusterException e) {
-      String silent = "Waiting for the supervisor, which does not answer (at most %d s) ...";
-      return List.of(silent.formatted(TIMEOUT.toSeconds()));
+
+      return List.of(
+          "Waiting for the supervisor, which does not answer (at most %d s) ..."
+              .formatted(TIMEOUT.toSeconds()));
     }
   }
 

@@ -23,7 +23,7 @@ final class RestartWait {
   }
 
   void check(ServiceStatus awaited) {
-    int before = restartsBefore.computeIfAbsent(awaited.name(), unused -> awaited.restarts());
+    int before = restartsBefore.computeIfAbsent(awaited.name(), _ -> awaited.restarts());
     boolean keepsFailing = awaited.why() != null && awaited.restarts() >= before + MAX_RESTARTS;
     if (keepsFailing || clock.instant().isAfter(deadline)) {
       throw new LocalClusterException(

@@ -58,10 +58,11 @@ record HttpHead(String text) {
   }
 
   static void refuse(Socket socket, Problem problem) throws IOException {
-    String head = "HTTP/1.1 %s %s\r\nConnection: close\r\nWWW-Authenticate: Bearer";
+
     write(
         socket,
-        head.formatted(problem.status(), problem.title()),
+        "HTTP/1.1 %s %s\r\nConnection: close\r\nWWW-Authenticate: Bearer"
+            .formatted(problem.status(), problem.title()),
         Problem.MEDIA_TYPE,
         Json.text(problem));
   }

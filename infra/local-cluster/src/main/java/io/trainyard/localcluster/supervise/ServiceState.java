@@ -37,19 +37,14 @@ sealed interface ServiceState {
 
   /** Returns the state as users and JSON see it. */
   default State reported() {
-    if (this instanceof Waiting) {
-      return State.WAITING;
-    } else if (this instanceof Starting) {
-      return State.STARTING;
-    } else if (this instanceof Up) {
-      return State.UP;
-    } else if (this instanceof Silent) {
-      return State.SILENT;
-    } else if (this instanceof Restarting) {
-      return State.RESTARTING;
-    } else if (this instanceof Stopping) {
-      return State.STOPPING;
-    }
-    return State.DOWN;
+    return switch (this) {
+      case Waiting _ -> State.WAITING;
+      case Starting _ -> State.STARTING;
+      case Up _ -> State.UP;
+      case Silent _ -> State.SILENT;
+      case Restarting _ -> State.RESTARTING;
+      case Stopping _ -> State.STOPPING;
+      default -> State.DOWN;
+    };
   }
 }

@@ -57,7 +57,7 @@ final class ReceivedMetricPoints {
     long position = ++lastPosition;
     newest = newest == null || point.at().isAfter(newest) ? point.at() : newest;
     NavigableMap<Long, Receipt> receipts =
-        attempts.computeIfAbsent(Attempt.of(point), unused -> new TreeMap<>());
+        attempts.computeIfAbsent(Attempt.of(point), _ -> new TreeMap<>());
     Receipt before = receipts.get(point.sequence());
     receipts.put(
         point.sequence(), new Receipt(before == null ? position : before.first(), position));

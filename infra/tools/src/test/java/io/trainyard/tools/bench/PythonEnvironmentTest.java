@@ -19,23 +19,25 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell script stands in for Python")
 class PythonEnvironmentTest {
   /** Its pip fails while the file "offline" exists, and else adds a line to the file "installs". */
-  private static final String PYTHON =
-      """
-      #!/bin/sh
-      cd '%s'
-      if [ "$2" = venv ]; then mkdir -p "$4/bin" && cp "$0" "$4/bin/python"
-      elif [ -e offline ]; then echo 'No connection' >&2; exit 1
-      else echo "$2 $3" >> installs
-      fi
-      """;
-
   @TempDir Path folder;
+
   private final List<String> notices = new ArrayList<>();
   private PythonEnvironment environment;
 
   @BeforeEach
   void writePython() throws IOException {
-    Path python = Files.writeString(folder.resolve("python3"), PYTHON.formatted(folder));
+    Path python =
+        Files.writeString(
+            folder.resolve("python3"),
+            """
+            #!/bin/sh
+            cd '%s'
+            if [ "$2" = venv ]; then mkdir -p "$4/bin" && cp "$0" "$4/bin/python"
+            elif [ -e offline ]; then echo 'No connection' >&2; exit 1
+            else echo "$2 $3" >> installs
+            fi
+            """
+                .formatted(folder));
     Files.setPosixFilePermissions(python, PosixFilePermissions.fromString("rwx------"));
     Path requirements = Files.writeString(folder.resolve("requirements.txt"), "torch==2.13.0");
     environment =

@@ -26,7 +26,7 @@ public record FreeComputers(List<Integer> threads, double linkMegabits) {
             .map(sharers -> sharers.get(0))
             .sorted(
                 comparing((Heartbeat.OfWorker w) -> JoinedWorkers.include(w))
-                    .thenComparing(w -> -ClusterThreads.limit(w)))
+                    .thenComparingInt(w -> -ClusterThreads.limit(w)))
             .map(ClusterThreads::limit)
             .toList();
     OptionalDouble link =

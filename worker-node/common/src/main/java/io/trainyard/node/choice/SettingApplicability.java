@@ -83,17 +83,17 @@ record SettingApplicability(TrainingData data, ModelType model, Hyperparameters 
   /** Returns all options of a choice, or else one small value that is not the default. */
   private List<String> valuesToTry(HyperparameterDefinition<?> setting) {
     HyperparameterType<?> type = setting.type();
-    if (type instanceof Choice choice) {
-      return choice.options();
-    } else if (type instanceof HyperparameterType.Time) {
-      return List.of("1m");
-    } else if (type instanceof Layers) {
-      boolean detector = data.kind().requiredEncoder().isPresent();
-      return List.of(detector ? "conv 2" : model == ModelType.LSTM ? "lstm 2" : "dense 2");
-    } else if (type instanceof Switch) {
-      return List.of(String.valueOf(!setting.defaultOf(model).orElseThrow().equals(true)));
-    }
-    return List.of(type instanceof DecimalNumber ? "0.1" : "2");
+    return switch (type) {
+      case Choice choice -> choice.options();
+      case HyperparameterType.Time _ -> List.of("1m");
+      case Layers _ -> {
+        boolean detector = data.kind().requiredEncoder().isPresent();
+        yield List.of(detector ? "conv 2" : model == ModelType.LSTM ? "lstm 2" : "dense 2");
+      }
+      case Switch _ ->
+          List.of(String.valueOf(!setting.defaultOf(model).orElseThrow().equals(true)));
+      default -> List.of(type instanceof DecimalNumber ? "0.1" : "2");
+    };
   }
 
   private <T> boolean accepts(HyperparameterDefinition<T> setting, String value) {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * All hyperparameters, in the order in which users see them. The texts are in {@code
  * hyperparameters.properties}; docs/contribute/extending.md explains how to add one.
  */
+@SuppressWarnings("BadImport") // Nearly every line defines a hyperparameter.
 public final class HyperparameterCatalog {
   private static final List<HyperparameterDefinition<?>> DECLARED = new ArrayList<>();
   private static final Predicate<LabelKind> WITHOUT_BOXES = not(LabelKind::hasBoxes);

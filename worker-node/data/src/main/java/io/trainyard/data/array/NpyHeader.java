@@ -86,8 +86,12 @@ record NpyHeader(NpyType type, boolean columnMajor, List<Integer> shape, int byt
     double needed =
         shape.stream().mapToDouble(length -> length).reduce(type.bytes(), (a, b) -> a * b);
     if (type.bytes() > 0 && needed != fileBytes - bytes) {
-      String fault = "has %d bytes of values, which do not fit its shape %s";
-      throw invalid(name, fault.formatted(fileBytes - bytes, shapeText()), bytes);
+
+      throw invalid(
+          name,
+          "has %d bytes of values, which do not fit its shape %s"
+              .formatted(fileBytes - bytes, shapeText()),
+          bytes);
     }
   }
 

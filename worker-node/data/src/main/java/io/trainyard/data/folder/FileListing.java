@@ -62,7 +62,7 @@ final class FileListing {
             .min(
                 Comparator.comparing((Naming naming) -> !naming.withEnding())
                     .thenComparing(Naming::form)
-                    .thenComparing(naming -> -matches(naming)))
+                    .thenComparingInt(naming -> -matches(naming)))
             .orElse(null);
     Map<String, Integer> listed = found.getOrDefault(naming, Map.of());
     this.reach = new TableReach(path, listed.keySet(), files);
@@ -192,7 +192,7 @@ final class FileListing {
   Optional<CodedReason> mismatch(FileNames files, boolean wanted) {
     Comparator<TagSurvey> likely =
         Comparator.comparing((TagSurvey column) -> hasEnding(first(column)))
-            .thenComparing(column -> column.cells().size());
+            .thenComparingInt(column -> column.cells().size());
     return columns.stream()
         .max(likely)
         .filter(column -> naming == null && (wanted || hasEnding(first(column))))

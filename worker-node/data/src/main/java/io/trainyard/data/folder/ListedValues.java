@@ -66,7 +66,7 @@ final class ListedValues<T> {
     return tables().stream()
         .filter(table -> table.reach().reaches(folders))
         .map(table -> new Near(table, table.reach().nearness(folders)))
-        .sorted(Comparator.comparing(Near::nearness).reversed())
+        .sorted(Comparator.comparingInt(Near::nearness).reversed())
         .toList();
   }
 

@@ -54,10 +54,8 @@ final class RecordingGroups {
     long person =
         place.person().isEmpty()
             ? 0
-            : persons.computeIfAbsent(place.person(), unused -> -1L - persons.size());
-    members
-        .computeIfAbsent(place.split(), unused -> new ArrayList<>())
-        .add(new Member(block, person));
+            : persons.computeIfAbsent(place.person(), _ -> -1L - persons.size());
+    members.computeIfAbsent(place.split(), _ -> new ArrayList<>()).add(new Member(block, person));
   }
 
   /**

@@ -46,7 +46,7 @@ final class WideRows {
     Map<String, List<TableColumn>> byStem = new LinkedHashMap<>();
     for (TableColumn column : values) {
       String stem = Objects.requireNonNullElse(RoleNames.stem(column.name()), column.name());
-      byStem.computeIfAbsent(stem, unused -> new ArrayList<>()).add(column);
+      byStem.computeIfAbsent(stem, _ -> new ArrayList<>()).add(column);
     }
     // Beside numbered steps, a column such as age is no step.
     byStem.values().removeIf(steps -> steps.size() < SeriesOptions.MIN_LENGTH);

@@ -50,9 +50,9 @@ public final class ClassNumbering {
     String name =
         numbers.containsKey(composed)
             ? composed
-            : byLook.computeIfAbsent(WordIndex.visible(composed), unused -> composed);
+            : byLook.computeIfAbsent(WordIndex.visible(composed), _ -> composed);
     if (merging) {
-      List<String> group = spellings.computeIfAbsent(key(name), unused -> new ArrayList<>());
+      List<String> group = spellings.computeIfAbsent(key(name), _ -> new ArrayList<>());
       if (!group.contains(name)) {
         group.add(name);
       }
@@ -89,7 +89,7 @@ public final class ClassNumbering {
   public List<String> similarNames() {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (String name : sortedNames()) {
-      groups.computeIfAbsent(key(name), unused -> new ArrayList<>()).add(name);
+      groups.computeIfAbsent(key(name), _ -> new ArrayList<>()).add(name);
     }
     return joined(groups);
   }

@@ -88,7 +88,7 @@ public record TextFolderReader(boolean besideSounds) implements DataReader {
     TextLengths lengths = new TextLengths();
     // The second reading reports the faults.
     DatasetFaults unreported = new DatasetFaults();
-    List<String> unused =
+    List<String> _ =
         archive.forEach((path, place, entry) ->
             unpack(archive, path, entry, unreported)
                 .ifPresent(text -> lengths.add(text.text(), 1)));

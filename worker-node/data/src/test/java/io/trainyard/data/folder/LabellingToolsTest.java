@@ -30,16 +30,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LabellingToolsTest extends ExportFixture {
   /** On Windows, Label Studio ends each line with two carriage returns. */
   private void studio(String item, String label, IntFunction<String> cells) {
-    String row =
-        "%d,'%d','2026-04-17T16:18:%02d.630010Z',%d,%s,%s,'2026-04-17T16:19:%3$02d.630010Z'\r\r\n";
+
     text(
         "project-3.csv",
         "'annotation_id','annotator','created_at','id','lead_time','%s','%s','updated_at'\r\r\n"
                 .formatted(item, label)
             + IntStream.range(0, 24)
                 .mapToObj(i ->
-                    row.formatted(
-                        46 + i, 1 + i / 12, i, 101 + i, 3.125 + i * 7 % 24, cells.apply(i)))
+                    "%d,'%d','2026-04-17T16:18:%02d.630010Z',%d,%s,%s,'2026-04-17T16:19:%3$02d.630010Z'\r\r\n"
+                        .formatted(
+                            46 + i, 1 + i / 12, i, 101 + i, 3.125 + i * 7 % 24, cells.apply(i)))
                 .collect(Collectors.joining()));
   }
 

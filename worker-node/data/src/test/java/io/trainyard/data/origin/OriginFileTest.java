@@ -28,7 +28,7 @@ class OriginFileTest {
         List<String> cells =
             Stream.generate(() -> text(random)).limit(random.nextInt(101)).toList();
         origins.add(new ItemOrigin(text(random), random.nextInt(1000), cells));
-        int unused = file.add(origins.get(i));
+        var _ = file.add(origins.get(i));
       }
       file.finish();
 

@@ -32,7 +32,7 @@ class LogWindowsTest extends RecordingFixture {
       String place = groups[item] + " " + splits.splitOf(item);
       String label = dataset.balance().names().get(dataset.training().label(item));
       for (double value : channel(dataset, item, 0)) {
-        assertThat(places.computeIfAbsent((long) value, unused -> place)).isEqualTo(place);
+        assertThat(places.computeIfAbsent((long) value, _ -> place)).isEqualTo(place);
         assertThat(label).isEqualTo(label((int) value / run));
       }
     }

@@ -50,6 +50,10 @@ class ComputeThreadsTest {
 
   @Test
   void allThreadsWorkTogetherEveryTime() {
+    assertAllThreadsWorkTogether();
+  }
+
+  private void assertAllThreadsWorkTogether() {
     for (int i = 0; i < 200; i++) {
       CountDownLatch all = new CountDownLatch(4);
       threads.forEach(4, piece -> meet(all));
@@ -98,7 +102,7 @@ class ComputeThreadsTest {
         };
 
     assertThatThrownBy(() -> threads.map(9, 9, () -> false, task)).isSameAs(error);
-    allThreadsWorkTogetherEveryTime();
+    assertAllThreadsWorkTogether();
   }
 
   @Test

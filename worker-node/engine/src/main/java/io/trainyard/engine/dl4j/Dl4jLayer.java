@@ -153,26 +153,28 @@ record Dl4jLayer(NetworkLayer layer, double dropout, LayerSpec.@Nullable Activat
 
   private Layer withoutWeights() {
     LayerSpec spec = layer.spec();
-    if (spec instanceof LayerSpec.Pool pool) {
-      return new SubsamplingLayer.Builder(
-              pool.max() ? PoolingType.MAX : PoolingType.AVG, square(pool.size()))
-          .stride(square(pool.stride()))
-          .build();
-    } else if (spec instanceof LayerSpec.GlobalPool pool) {
-      return new GlobalPoolingLayer.Builder(pool.max() ? PoolingType.MAX : PoolingType.AVG).build();
-    } else if (spec instanceof LayerSpec.BatchNorm) {
-      return new BatchNormalization.Builder()
-          .eps(BatchNormLayer.EPSILON)
-          .activation(Activation.IDENTITY)
-          .build();
-    } else if (spec instanceof LayerSpec.Dropout && dropout > 0) {
-      return new DropoutLayer.Builder(1 - dropout).activation(Activation.IDENTITY).build();
-    } else if (spec instanceof LayerSpec.Repeat repeat) {
-      return new Upsampling2D.Builder().size(new int[] {1, repeat.copies()}).build();
-    }
-    return new ActivationLayer.Builder()
-        .activation(function(spec instanceof LayerSpec.Activation own ? own : null))
-        .build();
+    return switch (spec) {
+      case LayerSpec.Pool pool ->
+          new SubsamplingLayer.Builder(
+                  pool.max() ? PoolingType.MAX : PoolingType.AVG, square(pool.size()))
+              .stride(square(pool.stride()))
+              .build();
+      case LayerSpec.GlobalPool pool ->
+          new GlobalPoolingLayer.Builder(pool.max() ? PoolingType.MAX : PoolingType.AVG).build();
+      case LayerSpec.BatchNorm _ ->
+          new BatchNormalization.Builder()
+              .eps(BatchNormLayer.EPSILON)
+              .activation(Activation.IDENTITY)
+              .build();
+      case LayerSpec.Dropout _ when dropout > 0 ->
+          new DropoutLayer.Builder(1 - dropout).activation(Activation.IDENTITY).build();
+      case LayerSpec.Repeat repeat ->
+          new Upsampling2D.Builder().size(new int[] {1, repeat.copies()}).build();
+      default ->
+          new ActivationLayer.Builder()
+              .activation(function(spec instanceof LayerSpec.Activation own ? own : null))
+              .build();
+    };
   }
 
   /**

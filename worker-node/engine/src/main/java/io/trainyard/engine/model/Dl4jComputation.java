@@ -17,6 +17,7 @@ import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.featuremap.BatchStatistics;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
@@ -109,7 +110,7 @@ final class Dl4jComputation implements Computation {
   }
 
   private void applyClassWeights(float @Nullable [] classWeights) {
-    if (classWeights != null && classWeights != appliedClassWeights) {
+    if (classWeights != null && !Arrays.equals(classWeights, appliedClassWeights)) {
       target.weightedLoss(classWeights).ifPresent(loss -> network.outputLayer().setLossFn(loss));
       appliedClassWeights = classWeights;
     }

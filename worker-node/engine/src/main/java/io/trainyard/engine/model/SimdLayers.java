@@ -119,42 +119,36 @@ final class SimdLayers {
 
   private void add(NetworkLayer layer) {
     LayerSpec spec = layer.spec();
-    if (spec instanceof LayerSpec.Dense dense) {
-      builder.addDense(dense.units(), takesRelu());
-    } else if (spec instanceof LayerSpec.BatchNorm) {
-      builder.addBatchNorm(normalizedItems, takesRelu());
-    } else if (spec instanceof LayerSpec.Residual) {
-      builder.addResidual(
-          () -> addBranch(layer.body()), () -> addBranch(layer.shortcut()), takesRelu());
-    } else if (spec instanceof LayerSpec.Lstm lstm) {
-      builder.addLstm(lstm.units(), layer.output().isVector());
-    } else if (spec instanceof LayerSpec.Scale) {
-      builder.addScale(layer.training().decays());
-    } else {
-      addWithoutParameters(spec, layer.input());
+    switch (spec) {
+      case LayerSpec.Dense dense -> builder.addDense(dense.units(), takesRelu());
+      case LayerSpec.BatchNorm _ -> builder.addBatchNorm(normalizedItems, takesRelu());
+      case LayerSpec.Residual _ ->
+          builder.addResidual(
+              () -> addBranch(layer.body()), () -> addBranch(layer.shortcut()), takesRelu());
+      case LayerSpec.Lstm lstm -> builder.addLstm(lstm.units(), layer.output().isVector());
+      case LayerSpec.Scale _ -> builder.addScale(layer.training().decays());
+      default -> addWithoutParameters(spec, layer.input());
     }
   }
 
   private void addWithoutParameters(LayerSpec spec, TensorShape input) {
-    if (spec instanceof LayerSpec.Activation activation) {
-      builder.addActivation(Activation.valueOf(activation.name()));
-    } else if (spec instanceof LayerSpec.Dropout dropout) {
-      if (observer == null) {
-        builder.addDropout(1 - dropout.rate());
+    switch (spec) {
+      case LayerSpec.Activation activation ->
+          builder.addActivation(Activation.valueOf(activation.name()));
+      case LayerSpec.Dropout dropout -> {
+        if (observer == null) {
+          builder.addDropout(1 - dropout.rate());
+        }
       }
-    } else if (spec instanceof LayerSpec.Pool pool) {
-      builder.addPool2d(window(pool));
-    } else if (spec instanceof LayerSpec.GlobalPool pool && input.isPicture()) {
-      builder.addPool2d(new Pool2d(pool.max(), input.height(), input.width(), 1));
-      builder.flatten();
-    } else if (spec instanceof LayerSpec.GlobalPool) {
-      builder.addGlobalMaxPool1d();
-    } else if (spec instanceof LayerSpec.Repeat repeat) {
-      builder.addRepeat(repeat.copies());
-    } else if (spec instanceof LayerSpec.Flatten) {
-      builder.flatten();
-    } else {
-      throw new IllegalArgumentException("the fast path has no " + spec.keyword());
+      case LayerSpec.Pool pool -> builder.addPool2d(window(pool));
+      case LayerSpec.GlobalPool pool when input.isPicture() -> {
+        builder.addPool2d(new Pool2d(pool.max(), input.height(), input.width(), 1));
+        builder.flatten();
+      }
+      case LayerSpec.GlobalPool _ -> builder.addGlobalMaxPool1d();
+      case LayerSpec.Repeat repeat -> builder.addRepeat(repeat.copies());
+      case LayerSpec.Flatten _ -> builder.flatten();
+      default -> throw new IllegalArgumentException("the fast path has no " + spec.keyword());
     }
   }
 

@@ -34,6 +34,7 @@ public final class VisualCppRuntime {
    * On Windows, loads the msvcp140.dll of Java or of the system. Call it before ND4J loads: the
    * first one stays, and JavaCPP's copy is too old for ONNX Runtime.
    */
+  @SuppressWarnings("restricted") // Nodes start with --enable-native-access.
   public static void preferInstalled() {
     try {
       if (WINDOWS) {

@@ -93,35 +93,37 @@ final class LayerShapes {
   List<Tensor> parameters(TensorShape output, boolean normalized) {
     int in = input.channels();
     int out = output.channels();
-    if (spec instanceof LayerSpec.Dense) {
-      return List.of(weight("weight", out, inputSize()), bias("bias", out));
-    } else if (spec instanceof LayerSpec.Conv convolution && input.isSequence()) {
-      return List.of(bias("bias", out), weight("weight", convolution.size(), in, out));
-    } else if (spec instanceof LayerSpec.Conv convolution) {
-      Tensor weight = weight("weight", out, in, convolution.size(), convolution.size());
-      return normalized ? List.of(weight) : List.of(bias("bias", out), weight);
-    } else if (spec instanceof LayerSpec.Whiten) {
-      return List.of(
-          new Tensor("bias", Role.FROZEN, List.of(out)),
-          new Tensor(
-              "weight",
-              Role.FROZEN,
-              List.of(out, in, LayerSpec.Whiten.SIZE, LayerSpec.Whiten.SIZE)));
-    } else if (spec instanceof LayerSpec.BatchNorm) {
-      return List.of(
-          bias("gamma", out),
-          bias("beta", out),
-          new Tensor("mean", Role.STATISTIC, List.of(out)),
-          new Tensor("log10Deviation", Role.STATISTIC, List.of(out)));
-    } else if (spec instanceof LayerSpec.Lstm) {
-      return List.of(
-          weight("weight", LSTM_GATES * out, in),
-          weight("recurrentWeight", LSTM_GATES * out, out),
-          bias("bias", LSTM_GATES * out));
-    }
-    return spec instanceof LayerSpec.Scale
-        ? List.of(weight("weight", out), bias("bias", out))
-        : List.of();
+    return switch (spec) {
+      case LayerSpec.Dense _ -> List.of(weight("weight", out, inputSize()), bias("bias", out));
+      case LayerSpec.Conv convolution when input.isSequence() ->
+          List.of(bias("bias", out), weight("weight", convolution.size(), in, out));
+      case LayerSpec.Conv convolution -> {
+        Tensor weight = weight("weight", out, in, convolution.size(), convolution.size());
+        yield normalized ? List.of(weight) : List.of(bias("bias", out), weight);
+      }
+      case LayerSpec.Whiten _ ->
+          List.of(
+              new Tensor("bias", Role.FROZEN, List.of(out)),
+              new Tensor(
+                  "weight",
+                  Role.FROZEN,
+                  List.of(out, in, LayerSpec.Whiten.SIZE, LayerSpec.Whiten.SIZE)));
+      case LayerSpec.BatchNorm _ ->
+          List.of(
+              bias("gamma", out),
+              bias("beta", out),
+              new Tensor("mean", Role.STATISTIC, List.of(out)),
+              new Tensor("log10Deviation", Role.STATISTIC, List.of(out)));
+      case LayerSpec.Lstm _ ->
+          List.of(
+              weight("weight", LSTM_GATES * out, in),
+              weight("recurrentWeight", LSTM_GATES * out, out),
+              bias("bias", LSTM_GATES * out));
+      default ->
+          spec instanceof LayerSpec.Scale
+              ? List.of(weight("weight", out), bias("bias", out))
+              : List.of();
+    };
   }
 
   /** A larger input is refused for its parameters or its memory. */

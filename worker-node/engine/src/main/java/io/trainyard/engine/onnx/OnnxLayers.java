@@ -62,50 +62,52 @@ final class OnnxLayers {
 
   private String withParameters(NetworkLayer layer, String input) {
     LayerSpec spec = layer.spec();
-    if (spec instanceof LayerSpec.Dense) {
-      String rows = layer.input().isVector() ? input : graph.apply("Flatten", input);
-      return graph.add(
-          "Gemm",
-          List.of(rows, tensor(layer, "weight"), tensor(layer, "bias")),
-          OnnxAttribute.of("transB", 1));
-    } else if (spec instanceof LayerSpec.BatchNorm) {
-      return graph.add(
-          "BatchNormalization",
-          List.of(
-              input,
-              tensor(layer, "gamma"),
-              tensor(layer, "beta"),
-              tensor(layer, "mean"),
-              variances(layer)),
-          OnnxAttribute.ofFloat("epsilon", BatchNormLayer.EPSILON));
-    } else if (spec instanceof LayerSpec.Scale) {
-      return graph.apply(
-          "Add", graph.apply("Mul", input, tensor(layer, "weight")), tensor(layer, "bias"));
-    }
-    return spec instanceof LayerSpec.Lstm ? lstm(layer, input) : convolution(layer, input);
+    return switch (spec) {
+      case LayerSpec.Dense _ -> {
+        String rows = layer.input().isVector() ? input : graph.apply("Flatten", input);
+        yield graph.add(
+            "Gemm",
+            List.of(rows, tensor(layer, "weight"), tensor(layer, "bias")),
+            OnnxAttribute.of("transB", 1));
+      }
+      case LayerSpec.BatchNorm _ ->
+          graph.add(
+              "BatchNormalization",
+              List.of(
+                  input,
+                  tensor(layer, "gamma"),
+                  tensor(layer, "beta"),
+                  tensor(layer, "mean"),
+                  variances(layer)),
+              OnnxAttribute.ofFloat("epsilon", BatchNormLayer.EPSILON));
+      case LayerSpec.Scale _ ->
+          graph.apply(
+              "Add", graph.apply("Mul", input, tensor(layer, "weight")), tensor(layer, "bias"));
+      default -> spec instanceof LayerSpec.Lstm ? lstm(layer, input) : convolution(layer, input);
+    };
   }
 
   private String withoutParameters(NetworkLayer layer, String input) {
     LayerSpec spec = layer.spec();
-    if (spec instanceof LayerSpec.Residual) {
-      return graph.apply("Add", addAll(layer.body(), input), addAll(layer.shortcut(), input));
-    } else if (spec instanceof LayerSpec.Activation activation) {
-      return activated(activation, input);
-    } else if (spec instanceof LayerSpec.Pool pool) {
-      return graph.add(
-          pool.max() ? "MaxPool" : "AveragePool",
-          List.of(input),
-          repeated("kernel_shape", pool.size(), 2),
-          repeated("strides", pool.stride(), 2));
-    } else if (spec instanceof LayerSpec.GlobalPool pool) {
-      return graph.apply(
-          "Flatten", graph.apply(pool.max() ? "GlobalMaxPool" : "GlobalAveragePool", input));
-    } else if (spec instanceof LayerSpec.Repeat repeat) {
-      return graph.columns(
-          input,
-          LongStream.range(0, layer.output().size()).map(i -> i / repeat.copies()).toArray());
-    }
-    return spec instanceof LayerSpec.Flatten ? graph.apply("Flatten", input) : input;
+    return switch (spec) {
+      case LayerSpec.Residual _ ->
+          graph.apply("Add", addAll(layer.body(), input), addAll(layer.shortcut(), input));
+      case LayerSpec.Activation activation -> activated(activation, input);
+      case LayerSpec.Pool pool ->
+          graph.add(
+              pool.max() ? "MaxPool" : "AveragePool",
+              List.of(input),
+              repeated("kernel_shape", pool.size(), 2),
+              repeated("strides", pool.stride(), 2));
+      case LayerSpec.GlobalPool pool ->
+          graph.apply(
+              "Flatten", graph.apply(pool.max() ? "GlobalMaxPool" : "GlobalAveragePool", input));
+      case LayerSpec.Repeat repeat ->
+          graph.columns(
+              input,
+              LongStream.range(0, layer.output().size()).map(i -> i / repeat.copies()).toArray());
+      default -> spec instanceof LayerSpec.Flatten ? graph.apply("Flatten", input) : input;
+    };
   }
 
   private String activated(LayerSpec.Activation activation, String input) {

@@ -11,10 +11,7 @@ import io.trainyard.engine.train.parallel.BatchMetrics;
 public interface TrainingListener {
   default void phaseStarted(TrainingPhase phase) {}
 
-  /**
-   * Signals that the training is alive, after each batch that it trains on, evaluates or skips.
-   * Chunks are loaded on another thread; see {@link io.trainyard.data.item.ChunkSource#notifying}.
-   */
+  /** Signals that the training is alive, after each batch that it trains on, evaluates or skips. */
   default void stepDone(TrainingPhase phase) {}
 
   /** Receives the loss and score of each training batch. */

@@ -55,7 +55,7 @@ record MicroBatch(int[] items, float[][] trunkOutputs) {
     for (int row :
         IntStream.range(0, tokenCounts.length)
             .boxed()
-            .sorted(Comparator.comparing(at -> -tokenCounts[at]))
+            .sorted(Comparator.comparingInt(at -> -tokenCounts[at]))
             .toList()) {
       parts
           .computeIfAbsent(

@@ -21,15 +21,6 @@ public final class TinyWeights implements WeightsSource {
   private static final int HIDDEN = 8;
 
   /** Knows each letter of ASCII as a token. */
-  private static final String TOKENIZER =
-      """
-      {"version": "1.0", "added_tokens": [], "pre_tokenizer": {"type": "BertPreTokenizer"},
-       "padding": {"strategy": {"Fixed": 128}, "direction": "Right", "pad_id": 0, "pad_type_id": 0, "pad_token": "[UNK]"},
-       "post_processor": {"type": "BertProcessing", "cls": ["[CLS]", 1], "sep": ["[SEP]", 2]},
-       "model": {"type": "WordPiece", "unk_token": "[UNK]", "continuing_subword_prefix": "##",
-                 "max_input_chars_per_word": 100, "vocab": {"[UNK]": 0, "[CLS]": 1, "[SEP]": 2%s}}}
-      """;
-
   private final Path folder;
 
   public TinyWeights(Path folder) {
@@ -56,10 +47,18 @@ public final class TinyWeights implements WeightsSource {
   }
 
   private static String tokenizer() {
-    return TOKENIZER.formatted(
-        IntStream.range(0, 26)
-            .mapToObj(i -> ", \"%c\": %d, \"##%c\": %d".formatted('a' + i, 3 + i, 'a' + i, 29 + i))
-            .collect(Collectors.joining()));
+    return """
+    {"version": "1.0", "added_tokens": [], "pre_tokenizer": {"type": "BertPreTokenizer"},
+     "padding": {"strategy": {"Fixed": 128}, "direction": "Right", "pad_id": 0, "pad_type_id": 0, "pad_token": "[UNK]"},
+     "post_processor": {"type": "BertProcessing", "cls": ["[CLS]", 1], "sep": ["[SEP]", 2]},
+     "model": {"type": "WordPiece", "unk_token": "[UNK]", "continuing_subword_prefix": "##",
+               "max_input_chars_per_word": 100, "vocab": {"[UNK]": 0, "[CLS]": 1, "[SEP]": 2%s}}}
+    """
+        .formatted(
+            IntStream.range(0, 26)
+                .mapToObj(
+                    i -> ", \"%c\": %d, \"##%c\": %d".formatted('a' + i, 3 + i, 'a' + i, 29 + i))
+                .collect(Collectors.joining()));
   }
 
   private static Tensors dinov2() {

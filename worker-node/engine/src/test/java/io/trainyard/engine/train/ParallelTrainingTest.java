@@ -230,7 +230,8 @@ class ParallelTrainingTest {
     TrainingJob job = job(ModelType.MLP);
     WorkerCountHistory counts =
         new WorkerCountHistory(
-            new LocalHelpers(job, round -> next.remove(0), List.of(Behaviour.ANSWERS)), List.of());
+            new LocalHelpers(job, round -> next.removeFirst(), List.of(Behaviour.ANSWERS)),
+            List.of());
 
     counts.chooseForNextRound(0);
     counts.chooseForNextRound(0);

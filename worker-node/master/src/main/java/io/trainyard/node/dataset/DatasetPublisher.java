@@ -173,7 +173,7 @@ public final class DatasetPublisher {
 
   /** If too few nodes acknowledge the row, the table marks it for repair. */
   private DatasetView put(DatasetView view, Set<String> sources) {
-    boolean unused = table.put(new DatasetRow(view, sources));
+    var _ = table.put(new DatasetRow(view, sources));
     return view;
   }
 

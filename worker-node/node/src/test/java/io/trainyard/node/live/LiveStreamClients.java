@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.node.service.EventStreams.Subscription;
 import io.trainyard.node.service.ServerSentEvent;
 import io.trainyard.store.testing.TestStores;
 import io.trainyard.store.testing.WithBothStores;
@@ -47,7 +46,7 @@ abstract class LiveStreamClients {
   }
 
   private static boolean accepts(@Nullable String runId) {
-    try (Subscription unused = fixture.live.subscribe(runId, null, new RecordingSubscriber())) {
+    try (var _ = fixture.live.subscribe(runId, null, new RecordingSubscriber())) {
       return true;
     } catch (TrainyardException e) {
       return false;
@@ -63,7 +62,7 @@ abstract class LiveStreamClients {
   /** The given number of events after the id. */
   static List<ServerSentEvent> take(String runId, @Nullable String id, int count) {
     RecordingSubscriber client = new RecordingSubscriber();
-    try (Subscription unused = fixture.live.subscribe(runId, id, client)) {
+    try (var _ = fixture.live.subscribe(runId, id, client)) {
       await().atMost(SOON).until(() -> client.size() >= count);
     }
     return client.events().subList(0, count);

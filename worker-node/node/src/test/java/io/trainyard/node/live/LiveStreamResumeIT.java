@@ -9,7 +9,6 @@ import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.PriorityChanged;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.node.metrics.MetricNames;
-import io.trainyard.node.service.EventStreams.Subscription;
 import io.trainyard.node.service.ServerSentEvent;
 import io.trainyard.store.log.Partition;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ class LiveStreamResumeIT extends LiveStreamClients {
     sendTelemetry("cluster-a", 1, 3);
     fixture.telemetry.flush(SOON);
     RecordingSubscriber first = new RecordingSubscriber();
-    try (Subscription unused = fixture.live.subscribe(null, null, first)) {
+    try (var _ = fixture.live.subscribe(null, null, first)) {
       fixture.telemetry.sendLogLine(LiveStreamFixture.line("cluster-a", 1, 4));
       await().atMost(SOON).until(() -> first.named(null).stream().anyMatch(e -> is(e, 4)));
     }
@@ -143,7 +142,7 @@ class LiveStreamResumeIT extends LiveStreamClients {
     fixture.append(new CancelRequested("changed", null, null));
     RecordingSubscriber first = new RecordingSubscriber();
     String id;
-    try (Subscription unused = fixture.live.subscribe(null, null, first)) {
+    try (var _ = fixture.live.subscribe(null, null, first)) {
       fixture.submitted("prioritized");
       await().atMost(SOON).until(() -> !states(first).isEmpty());
       id = last(first).id();

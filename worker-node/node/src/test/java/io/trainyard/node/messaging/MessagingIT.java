@@ -186,7 +186,7 @@ class MessagingIT {
   void sendsLogLinesOfTheNodeAndOfRuns() throws Exception {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     List<LogLine> lines = new ArrayList<>();
-    try (AutoCloseable unused = new KafkaLogAppender("node-1", lines::add).install(context)) {
+    try (AutoCloseable _ = new KafkaLogAppender("node-1", lines::add).install(context)) {
       LoggerFactory.getLogger("some.Node").atWarn().log("about the node");
       LoggerFactory.getLogger("some.Node")
           .atError()

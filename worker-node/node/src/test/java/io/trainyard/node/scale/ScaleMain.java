@@ -113,6 +113,7 @@ public final class ScaleMain {
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod")
   private static void print(String what, String sentence, Object... values) {
     System.out.printf(
         Locale.ROOT, "%-12s %s%n", what, String.format(Locale.ROOT, sentence, values));

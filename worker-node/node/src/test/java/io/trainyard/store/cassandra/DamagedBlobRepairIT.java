@@ -171,7 +171,7 @@ class DamagedBlobRepairIT {
   }
 
   private ByteBuffer intactPart(String id) {
-    return intactParts.computeIfAbsent(id, unused -> secondPart(noise(seedOf(id)))).duplicate();
+    return intactParts.computeIfAbsent(id, _ -> secondPart(noise(seedOf(id)))).duplicate();
   }
 
   private static long seedOf(String id) {

@@ -46,18 +46,16 @@ final class RequestRules {
           context.rejected("a script can be cancelled, but not paused, stopped or steered"));
     }
     Supplier<Transition> rule;
-    if (event instanceof CancelRequested request) {
-      rule = () -> cancel(context, request);
-    } else if (event instanceof PauseRequested request) {
-      rule = () -> pause(context, request.why());
-    } else if (event instanceof ResumeRequested request) {
-      rule = () -> resume(context, request.why());
-    } else if (event instanceof SteerRequested request) {
-      rule = () -> steer(context, request);
-    } else if (event instanceof PriorityChanged changed) {
-      rule = () -> context.counted(context.run().withPriority(changed.priority()));
-    } else {
-      return Optional.empty();
+    switch (event) {
+      case CancelRequested request -> rule = () -> cancel(context, request);
+      case PauseRequested request -> rule = () -> pause(context, request.why());
+      case ResumeRequested request -> rule = () -> resume(context, request.why());
+      case SteerRequested request -> rule = () -> steer(context, request);
+      case PriorityChanged changed ->
+          rule = () -> context.counted(context.run().withPriority(changed.priority()));
+      default -> {
+        return Optional.empty();
+      }
     }
     return Optional.of(
         context.run().hasEnded() ? context.rejected("the run has ended") : rule.get());

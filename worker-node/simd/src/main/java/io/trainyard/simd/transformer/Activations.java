@@ -36,7 +36,7 @@ final class Activations {
 
   /** Returns the matrix (tokens, width) whose key is a layer or a {@link Shared} constant. */
   Matrix matrix(Object key, int width) {
-    return matrices.computeIfAbsent(key, unused -> new Matrix()).reserve(tokenCount, width);
+    return matrices.computeIfAbsent(key, _ -> new Matrix()).reserve(tokenCount, width);
   }
 
   /**

@@ -88,13 +88,11 @@ final class KafkaRecords {
   }
 
   static LogException failure(KafkaException e) {
-    if (e instanceof WakeupException || e instanceof InterruptException) {
-      return new LogException.Interrupted(e);
-    } else if (e instanceof InvalidOffsetException) {
-      return new LogException.OffsetGone(e.getMessage(), e);
-    } else if (e instanceof FencedInstanceIdException) {
-      return new LogException.Fenced(e);
-    }
-    return new LogException(e.getMessage(), e);
+    return switch (e) {
+      case WakeupException _, InterruptException _ -> new LogException.Interrupted(e);
+      case InvalidOffsetException _ -> new LogException.OffsetGone(e.getMessage(), e);
+      case FencedInstanceIdException _ -> new LogException.Fenced(e);
+      default -> new LogException(e.getMessage(), e);
+    };
   }
 }

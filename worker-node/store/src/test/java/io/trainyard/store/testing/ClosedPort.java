@@ -1,8 +1,8 @@
 package io.trainyard.store.testing;
-import java.net.InetAddress;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 

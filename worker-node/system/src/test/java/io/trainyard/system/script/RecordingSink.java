@@ -1,5 +1,6 @@
 package io.trainyard.system.script;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
@@ -48,7 +49,7 @@ final class RecordingSink implements ScriptSink {
     if (name.equals("refused")) {
       throw new TrainyardException(ErrorCode.INSUFFICIENT_STORAGE, "Your storage is full.");
     }
-    files.put(name, Files.contentOf(content.toFile(), "UTF-8"));
+    files.put(name, Files.contentOf(content.toFile(), UTF_8));
   }
 
   @Override

@@ -88,7 +88,8 @@ final class FixedHelperRoster {
     return helpers.entrySet().stream()
         .filter(entry -> entry.getValue().canTrain(now))
         .sorted(
-            Comparator.comparing((Map.Entry<String, Helper> entry) -> entry.getValue().lateRounds())
+            Comparator.comparingInt(
+                    (Map.Entry<String, Helper> entry) -> entry.getValue().lateRounds())
                 .thenComparing(Map.Entry::getKey))
         .map(Map.Entry::getKey)
         .toList();

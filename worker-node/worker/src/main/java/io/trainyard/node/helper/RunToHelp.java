@@ -35,7 +35,7 @@ public record RunToHelp(String runId, int attempt, TrainingSpec spec, String dat
     List<RunToHelp> candidates =
         registry
             .dispatchedRuns()
-            .sorted(Comparator.comparing(Run::submittedOffset))
+            .sorted(Comparator.comparingLong(Run::submittedOffset))
             .flatMap(run -> of(run, workerId, coresTaken).stream())
             .toList();
     if (candidates.isEmpty()) {

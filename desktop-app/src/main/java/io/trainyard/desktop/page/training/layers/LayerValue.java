@@ -22,23 +22,22 @@ record LayerValue(String key, double number, DoubleFunction<LayerSpec> with) {
   static final String RATE = "layers.value.rate";
 
   static List<LayerValue> of(LayerSpec layer) {
-    if (layer instanceof Dense dense) {
-      return List.of(whole("units", dense.units(), Dense::new));
-    } else if (layer instanceof Lstm lstm) {
-      return List.of(whole("units", lstm.units(), Lstm::new));
-    } else if (layer instanceof Conv conv) {
-      return ofConvolution(conv);
-    } else if (layer instanceof Pool pool) {
-      boolean usual = pool.stride() == pool.size();
-      return List.of(
-          whole("size", pool.size(), n -> new Pool(pool.max(), n, usual ? n : pool.stride())),
-          whole("stride", pool.stride(), n -> new Pool(pool.max(), pool.size(), n)));
-    } else if (layer instanceof Whiten whiten) {
-      return List.of(whole("stride", whiten.stride(), Whiten::new));
-    }
-    return layer instanceof Dropout dropout
-        ? List.of(new LayerValue(RATE, dropout.rate(), Dropout::new))
-        : List.of();
+    return switch (layer) {
+      case Dense dense -> List.of(whole("units", dense.units(), Dense::new));
+      case Lstm lstm -> List.of(whole("units", lstm.units(), Lstm::new));
+      case Conv conv -> ofConvolution(conv);
+      case Pool pool -> {
+        boolean usual = pool.stride() == pool.size();
+        yield List.of(
+            whole("size", pool.size(), n -> new Pool(pool.max(), n, usual ? n : pool.stride())),
+            whole("stride", pool.stride(), n -> new Pool(pool.max(), pool.size(), n)));
+      }
+      case Whiten whiten -> List.of(whole("stride", whiten.stride(), Whiten::new));
+      default ->
+          layer instanceof Dropout dropout
+              ? List.of(new LayerValue(RATE, dropout.rate(), Dropout::new))
+              : List.of();
+    };
   }
 
   /** As in the text, a padding that is the default follows the size. */

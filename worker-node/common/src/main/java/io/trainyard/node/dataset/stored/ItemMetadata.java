@@ -99,7 +99,7 @@ public final class ItemMetadata {
 
   /** Reads each blob once; throws CorruptChunkException if one does not fit the manifest. */
   public static void verify(DatasetManifest manifest, Function<String, byte[]> blobs) {
-    ItemGroups unused = groups(manifest, blobs);
+    var _ = groups(manifest, blobs);
     if (manifest.version() != null) {
       verifyVersion(manifest, manifest.version(), new VersionItems(manifest, blobs));
     }

@@ -85,7 +85,7 @@ final class IdDetection {
       return;
     }
     rowsByRank
-        .computeIfAbsent(own, unused -> new ArrayList<>())
+        .computeIfAbsent(own, _ -> new ArrayList<>())
         .add(
             candidates.stream()
                 .map(column -> row.cell(column.index()).toString().strip())

@@ -114,7 +114,7 @@ final class Observations {
     List<String> id = layout.ids().stream().map(i -> row.cell(i).toString().strip()).toList();
     times[rows] = time;
     List<String> named = spellings.containsKey(id) ? spellings.get(id) : firstSpelling(id);
-    series[rows] = ids.computeIfAbsent(named, unused -> ids.size());
+    series[rows] = ids.computeIfAbsent(named, _ -> ids.size());
     values[rows] = layout.label().floatOf(row);
     for (int i = 0; i < inputs.length; i++) {
       inputs[i][rows] = layout.inputs().get(i).floatOf(row);
@@ -125,7 +125,7 @@ final class Observations {
   /** Ids that look the same are one series. */
   private List<String> firstSpelling(List<String> id) {
     List<String> first =
-        spellings.computeIfAbsent(id.stream().map(WordIndex::name).toList(), unused -> id);
+        spellings.computeIfAbsent(id.stream().map(WordIndex::name).toList(), _ -> id);
     spellings.putIfAbsent(id, first);
     return first;
   }
@@ -184,7 +184,7 @@ final class Observations {
     List<List<String>> before = ids();
     ids.clear();
     for (int row = 0; row < rows; row++) {
-      series[row] = ids.computeIfAbsent(before.get(series[row]), unused -> ids.size());
+      series[row] = ids.computeIfAbsent(before.get(series[row]), _ -> ids.size());
     }
   }
 

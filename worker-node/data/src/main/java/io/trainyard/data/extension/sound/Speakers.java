@@ -109,7 +109,7 @@ record Speakers(List<Clip> clips, boolean classes) {
     for (int i = 0; i < names.size(); i++) {
       if (clips.get(i).split() == Split.TRAINING && !names.get(i).isEmpty()) {
         ofClass
-            .computeIfAbsent(classes ? clips.get(i).label() : "", unused -> new HashSet<>())
+            .computeIfAbsent(classes ? clips.get(i).label() : "", _ -> new HashSet<>())
             .add(names.get(i));
       }
     }

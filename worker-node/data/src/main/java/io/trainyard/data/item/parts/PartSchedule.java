@@ -115,7 +115,8 @@ public final class PartSchedule {
   }
 
   private List<PartSpan> take(List<Integer> from, int items) {
-    PriorityQueue<Integer> leastUsed = new PriorityQueue<>(Comparator.comparing(this::passes));
+    PriorityQueue<Integer> leastUsed =
+        new PriorityQueue<>(Comparator.comparingDouble(this::passes));
     leastUsed.addAll(from);
     int maxOfPart = 2 * items / Math.min(minParts, from.size()) + 1;
     Map<Integer, Integer> counts = new TreeMap<>();
@@ -154,10 +155,10 @@ public final class PartSchedule {
     Optional<Integer> next =
         othersThan(own)
             .min(
-                Comparator.comparing((Integer part) -> Math.round(passes(part)) + holders(part))
-                    .thenComparing(part -> SeedMixer.mix(worker.hashCode(), part)));
+                Comparator.comparingLong((Integer part) -> Math.round(passes(part)) + holders(part))
+                    .thenComparingLong(part -> SeedMixer.mix(worker.hashCode(), part)));
     if (next.isPresent() && own.size() >= capacity) {
-      own.remove(Collections.max(own, Comparator.comparing(this::passes)));
+      own.remove(/* element */ Collections.max(own, Comparator.comparingDouble(this::passes)));
     }
     next.ifPresent(own::add);
   }
@@ -166,8 +167,8 @@ public final class PartSchedule {
   private Optional<Integer> leastHeld(String worker, List<Integer> own) {
     return othersThan(own)
         .min(
-            Comparator.comparing(this::holders)
-                .thenComparing(part -> SeedMixer.mix(worker.hashCode(), part)));
+            Comparator.comparingLong(this::holders)
+                .thenComparingLong(part -> SeedMixer.mix(worker.hashCode(), part)));
   }
 
   private Stream<Integer> othersThan(List<Integer> own) {

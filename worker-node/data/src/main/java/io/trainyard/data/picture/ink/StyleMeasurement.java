@@ -154,7 +154,7 @@ public final class StyleMeasurement {
   }
 
   private Observations of(Property property) {
-    return observed.computeIfAbsent(property, unused -> new Observations());
+    return observed.computeIfAbsent(property, _ -> new Observations());
   }
 
   /** The values of one property in the pictures of a dataset. Not thread-safe. */
@@ -177,7 +177,7 @@ public final class StyleMeasurement {
     /** Adds a value of a training picture. Add all values before reading any result. */
     void add(double value, int label) {
       add(value);
-      builders.computeIfAbsent(label, unused -> DoubleStream.builder()).add(value);
+      builders.computeIfAbsent(label, _ -> DoubleStream.builder()).add(value);
     }
 
     /** The range of the middle four fifths. */

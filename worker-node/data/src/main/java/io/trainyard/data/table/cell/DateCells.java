@@ -115,7 +115,7 @@ public final class DateCells {
     if (end > 1
         && WEEKDAYS.contains(text.subSequence(0, end).toString().toLowerCase(Locale.ROOT))) {
       at = end;
-      boolean unused = skipSeparator(0);
+      var _ = skipSeparator(0);
     }
   }
 
@@ -129,7 +129,7 @@ public final class DateCells {
         && text.charAt(at) == '('
         && WEEKDAYS.contains(text.subSequence(at + 1, end).toString().toLowerCase(Locale.ROOT))) {
       at = end + 1;
-      boolean unused = skipSeparator(FIELDS);
+      var _ = skipSeparator(FIELDS);
     }
   }
 

@@ -63,7 +63,7 @@ public final class DataRows implements Closeable {
     DataRows rows = new DataRows(text, layout, ragged, skipped, parser);
     Row before = new Row();
     for (int i = 0; i < layout.rowsBefore(); i++) {
-      boolean unused = parser.read(before);
+      var _ = parser.read(before);
     }
     return rows;
   }

@@ -48,7 +48,7 @@ final class DeterminingColumns {
     }
     for (Integer column : List.copyOf(chosen)) {
       if (fit.unexplained(chosen.stream().filter(c -> !c.equals(column)).toList()) <= NOTHING) {
-        chosen.remove(column);
+        chosen.remove(/* element */ column);
       }
     }
     return chosen.stream().sorted().toList();

@@ -128,7 +128,7 @@ abstract class PictureRowsFixture {
 
   Answers answer(ItemPreparer preparer, DatasetFile file) throws IOException {
     Answers answers = new Answers();
-    List<String> unused = preparer.read(file, folder, List.of(), answers);
+    var _ = preparer.read(file, folder, List.of(), answers);
     return answers;
   }
 

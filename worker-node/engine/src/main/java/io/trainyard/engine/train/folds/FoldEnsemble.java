@@ -56,7 +56,8 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
         pooled.addAll(heldOut(fold, evaluators.apply(List.of(networks.get(fold.number())))));
       }
       pooled.sort(
-          Comparator.comparing(HeldOutPrediction::split).thenComparing(HeldOutPrediction::index));
+          Comparator.comparing(HeldOutPrediction::split)
+              .thenComparingLong(HeldOutPrediction::index));
       test =
           job.trainsOnTestSplit()
               ? Optional.of(job.testOfFolds(pooled)).filter(result -> !stop.isStopRequested())

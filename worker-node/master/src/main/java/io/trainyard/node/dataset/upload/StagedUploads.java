@@ -252,7 +252,7 @@ public final class StagedUploads implements Uploads {
     locks.withLock(
         id,
         () -> {
-          PendingUpload unused = require(id);
+          var _ = require(id);
           release(id);
           return id;
         });
@@ -270,7 +270,7 @@ public final class StagedUploads implements Uploads {
     publishedUploads.values().removeIf(published -> published.expiresAt().isBefore(now));
     for (String id : List.copyOf(pendingUploads.keySet())) {
       if (isExpired(id, now)) {
-        String unused =
+        String _ =
             locks.withLock(
                 id,
                 () -> {

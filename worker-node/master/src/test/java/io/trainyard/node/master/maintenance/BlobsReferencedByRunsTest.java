@@ -89,7 +89,7 @@ class BlobsReferencedByRunsTest {
     @Override
     public synchronized CompletableFuture<RunRegistry> whenApplied(long offset) {
       CompletableFuture<RunRegistry> future =
-          waiting.computeIfAbsent(offset, unused -> new CompletableFuture<>());
+          waiting.computeIfAbsent(offset, _ -> new CompletableFuture<>());
       answer(offset, future);
       return future;
     }

@@ -86,7 +86,7 @@ final class SimulatedRedis {
   }
 
   private Deque<byte[]> list(String key) {
-    return lists.computeIfAbsent(key, unused -> new ArrayDeque<>());
+    return lists.computeIfAbsent(key, _ -> new ArrayDeque<>());
   }
 
   private static MessageEnvelope open(byte[] packet) {

@@ -139,16 +139,14 @@ final class SseConnection implements EventStreams.Subscriber {
   }
 
   private void append(ClientEventQueue.Next next, StringBuilder batch) {
-    if (next instanceof ClientEventQueue.Next.Event event) {
-      batch.append(SseFormat.event(event.event()));
-    } else if (next instanceof ClientEventQueue.Next.Gap gap) {
-      batch.append(SseFormat.gap(gap.missed()));
-    } else if (next instanceof ClientEventQueue.Next.End end) {
-      batch.append(SseFormat.end(request.getParam("run"), Json.text(Map.of("why", end.why()))));
-      ended = true;
-    } else {
-      // Without an end event, clients reconnect.
-      ended = true;
+    switch (next) {
+      case ClientEventQueue.Next.Event event -> batch.append(SseFormat.event(event.event()));
+      case ClientEventQueue.Next.Gap gap -> batch.append(SseFormat.gap(gap.missed()));
+      case ClientEventQueue.Next.End end -> {
+        batch.append(SseFormat.end(request.getParam("run"), Json.text(Map.of("why", end.why()))));
+        ended = true;
+      }
+      default -> ended = true;
     }
   }
 

@@ -53,13 +53,12 @@ final class FailureClassifier {
   }
 
   private static String codeOf(TrainyardException failure) {
-    if (failure instanceof CorruptDatasetException) {
-      return EndReasons.CORRUPT_DATASET;
-    } else if (failure instanceof UnsupportedShapeException) {
-      return EndReasons.UNSUPPORTED_SHAPE;
-    } else if (failure instanceof UnusableStartingStateException) {
-      return EndReasons.CORRUPT_CHECKPOINT;
-    }
-    return failure.code().type() == ErrorType.EXTERNAL ? EndReasons.OUTAGE : failure.code().name();
+    return switch (failure) {
+      case CorruptDatasetException _ -> EndReasons.CORRUPT_DATASET;
+      case UnsupportedShapeException _ -> EndReasons.UNSUPPORTED_SHAPE;
+      case UnusableStartingStateException _ -> EndReasons.CORRUPT_CHECKPOINT;
+      default ->
+          failure.code().type() == ErrorType.EXTERNAL ? EndReasons.OUTAGE : failure.code().name();
+    };
   }
 }

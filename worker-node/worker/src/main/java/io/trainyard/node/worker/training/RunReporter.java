@@ -265,14 +265,11 @@ final class RunReporter {
   }
 
   void logOutcome(SessionOutcome outcome) {
-    if (outcome instanceof SessionOutcome.Finished finished) {
-      info("test " + text(finished.result().testScore()));
-    } else if (outcome instanceof SessionOutcome.PermanentFailure failure) {
-      log(Level.ERROR, failure.error().message());
-    } else if (outcome instanceof SessionOutcome.TemporaryFailure failure) {
-      warn(failure.error().message());
-    } else {
-      info("stopped after iteration " + outcome.lastIteration());
+    switch (outcome) {
+      case SessionOutcome.Finished finished -> info("test " + text(finished.result().testScore()));
+      case SessionOutcome.PermanentFailure failure -> log(Level.ERROR, failure.error().message());
+      case SessionOutcome.TemporaryFailure failure -> warn(failure.error().message());
+      default -> info("stopped after iteration " + outcome.lastIteration());
     }
   }
 

@@ -21,10 +21,13 @@ class MemoryWatchTest {
   @CsvSource({"200, 5, 0, true", "200, 50, 0, false", "200, 5, 50, false", "9000000, 5, 0, false"})
   void aScriptIsKilledIfItFillsTheMemory(long total, long available, long swap, boolean killed)
       throws IOException {
-    String info = "MemTotal: %d kB\nMemAvailable: %d kB\nSwapFree: %d kB\n";
+
     MemoryWatch watch =
         new MemoryWatch(
-            Files.writeString(folder.resolve("meminfo"), info.formatted(total, available, swap)));
+            Files.writeString(
+                folder.resolve("meminfo"),
+                "MemTotal: %d kB\nMemAvailable: %d kB\nSwapFree: %d kB\n"
+                    .formatted(total, available, swap)));
     Process script = new ProcessBuilder("sh", "-c", "echo; read line").start();
     try {
       assertThat(script.getInputStream().read()).isEqualTo('\n');

@@ -1,5 +1,6 @@
 package io.trainyard.node.worker.script;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.ErrorCode;
@@ -65,7 +66,7 @@ class ScriptResultsTest {
       if (content.toFile().length() > room) {
         throw new TrainyardException(ErrorCode.INSUFFICIENT_STORAGE, "The storage is full.");
       }
-      files.put(name, org.assertj.core.util.Files.contentOf(content.toFile(), "UTF-8"));
+      files.put(name, org.assertj.core.util.Files.contentOf(content.toFile(), UTF_8));
     }
 
     @Override

@@ -21,7 +21,7 @@ final class UniqueIds {
   }
 
   void add(String id, String meaning) {
-    if (!meanings.computeIfAbsent(id, unused -> meaning).equals(meaning)) {
+    if (!meanings.computeIfAbsent(id, _ -> meaning).equals(meaning)) {
       repeated.add(id);
     }
   }
