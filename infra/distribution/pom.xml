@@ -376,7 +376,7 @@
             </goals>
             <configuration>
               <outputDirectory>${trainyard.home}</outputDirectory>
-              <overwrite>true</overwrite>
+              <changeDetection>always</changeDetection>
               <resources>
                 <resource>
                   <directory>src/main/built</directory>

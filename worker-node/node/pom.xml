@@ -98,7 +98,7 @@
         <!-- These tests train as a worker does. The unit tests only predict, with DL4J's own layers. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${test.simd} ${test.os} ${test.jvm}</argLine>
+          <argLine>${test.simd} ${test.native} ${test.os} ${test.jvm}</argLine>
         </configuration>
       </plugin>
       <plugin>

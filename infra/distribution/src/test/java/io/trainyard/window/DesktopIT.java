@@ -154,7 +154,9 @@ class DesktopIT {
     window()
         .on(() -> {
           column("dataset").setVisible(false);
-          window().stage().setWidth(1200);
+          // The headless screen is narrower than the smallest window, so only the height can
+          // differ.
+          window().stage().setHeight(731);
           return true;
         });
     window().press(KeyCode.CONTROL, KeyCode.DIGIT1);
@@ -163,7 +165,7 @@ class DesktopIT {
     opened = ControlCenterRobot.open(CLUSTER.home());
     open(ControlCenterRobot.PAGES.get(2));
 
-    assertThat(window().on(() -> window().stage().getWidth())).isEqualTo(1200);
+    assertThat(window().on(() -> window().stage().getHeight())).isEqualTo(731);
     assertThat(window().on(() -> column("dataset").isVisible())).isFalse();
     assertThat(window().textOf("#runs-table")).contains("window").doesNotContain("by-hand");
     assertThat(window().on(() -> window().stage().getScene().getStylesheets().get(0)))

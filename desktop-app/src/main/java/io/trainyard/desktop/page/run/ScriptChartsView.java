@@ -65,9 +65,6 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
     filter.setPromptText(texts.get("script.filter"));
     filter.setAccessibleText(texts.get("script.filter"));
     filter.textProperty().addListener(any -> turnTo(0));
-    ColumnConstraints even = new ColumnConstraints();
-    even.setPercentWidth(100.0 / COLUMNS);
-    grid.getColumnConstraints().addAll(Collections.nCopies(COLUMNS, even));
     setVgrow(grid, Priority.ALWAYS);
     getChildren().addAll(grid, factory.toolBar(pager));
   }
@@ -115,10 +112,14 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
   private void arrange(int count) {
     Nodes.setIfChanged(
         grid.getChildren(), cards.stream().limit(count).map(MetricCard::node).toList());
+    int columns = Math.clamp(count, 1, COLUMNS);
+    ColumnConstraints even = new ColumnConstraints();
+    even.setPercentWidth(100.0 / columns);
+    grid.getColumnConstraints().setAll(Collections.nCopies(columns, even));
     for (int i = 0; i < count; i++) {
       Region card = cards.get(i).node();
 
-      int span = i == count - 1 ? COLUMNS - i % COLUMNS : 1;
+      int span = i == count - 1 ? columns - i % columns : 1;
       GridPane.setConstraints(
           card,
           i % COLUMNS,

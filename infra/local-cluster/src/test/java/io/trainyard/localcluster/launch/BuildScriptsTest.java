@@ -38,7 +38,7 @@ class BuildScriptsTest {
     Path jdk = jdk("Library/temurin-25.jdk/Contents/Home", "25.0.4");
     script("usr/bin/javac", "exit 1");
     script("usr/bin/uname", "echo Darwin");
-    script("usr/bin/java_home", "[ \"$*\" = '-v 17+' ] && echo '" + jdk + "'");
+    script("usr/bin/java_home", "[ \"$*\" = '-v 25+' ] && echo '" + jdk + "'");
     environment.put("JAVA_HOME", folder.resolve("usr").toString());
 
     assertThat(run(". .mvn/jdk.sh; find_jdk")).isEqualTo(jdk.toString());

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OwnPortCheckTest {
-  /** As Linux lists a program that listens on a port. */
   @TempDir private Path processes;
 
   private int own;
@@ -66,12 +65,14 @@ class OwnPortCheckTest {
     return checkWithPortOf(5000, user);
   }
 
+  /** As Linux lists a program that listens on a port. */
   private NodeCheck checkWithPortOf(int port, int user) throws IOException {
     Files.writeString(
         processes.resolve("net/tcp"),
-        "  sl  local_address rem_address   st\n"
-            + "   0: 00000000:%04X 00000000:0000 0A 00000000:00000000 00:00000000 00000000"
-            + " %d        0 92 1 000000000cc32681 100 0 0 10 0\n".formatted(port, user));
+        ("  sl  local_address rem_address   st\n"
+                + "   0: 00000000:%04X 00000000:0000 0A 00000000:00000000 00:00000000 00000000"
+                + " %d        0 92 1 000000000cc32681 100 0 0 10 0\n")
+            .formatted(port, user));
     return new OwnPortCheck(new PortOwners(processes));
   }
 }

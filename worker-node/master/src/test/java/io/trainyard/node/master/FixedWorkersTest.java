@@ -39,18 +39,6 @@ class FixedWorkersTest {
     datasets.idByName.put("badges", "badges");
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '"',
-      value = {
-        "'workers':2 | true",
-        "'workers':1 | false",
-        "'seed':1 | false",
-        "'workers':2,'optimizer':'adam' | false",
-        "'workers':2,'folds':3 | false",
-        "'workers':1,'scaledRounds':true | false"
-      })
   @Test
   void aRequestThatIsRepeatedAfterAnUpgradeFindsItsRun() throws IOException {
     String id = RunIds.ofKey("key");

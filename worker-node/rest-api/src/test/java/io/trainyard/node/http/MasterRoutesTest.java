@@ -122,7 +122,9 @@ class MasterRoutesTest extends MasterRoutesFixture {
     }
     assertThat(node.post("/api/v1/workers/worker-1/exited", "{\"pid\":7}").statusCode())
         .isEqualTo(204);
+    // Once another test has added a person, the server also looks up whose dataset it is.
     assertThat(node.receivedRequests())
+        .filteredOn(request -> !request.equals("dataset b"))
         .containsExactly("remove run a", "remove dataset b", "remove model c", "exited worker-1 7");
   }
 

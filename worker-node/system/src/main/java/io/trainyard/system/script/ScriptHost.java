@@ -119,7 +119,7 @@ public final class ScriptHost implements AutoCloseable {
           "Cannot start %s: %s.%s"
               .formatted(
                   program,
-                  why.replaceFirst(".*error=\\d+, ", ""),
+                  why.replaceFirst(".*error: \\d+ \\((.*)\\).*|.*error=\\d+, (.*)", "$1$2"),
                   program.endsWith(".py") ? " Put python before it." : ""),
           null);
     }
