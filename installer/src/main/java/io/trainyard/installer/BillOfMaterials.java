@@ -86,11 +86,10 @@ record BillOfMaterials(Map<String, BomComponent> parts, Map<String, Set<String>>
     Map<String, Set<String>> all = new LinkedHashMap<>();
     all.put("trainyard", parts.keySet());
     all.putAll(needs);
-    all.forEach(
-        (ref, needed) -> {
-          ArrayNode on = dependencies.addObject().put("ref", ref).putArray("dependsOn");
-          needed.forEach(on::add);
-        });
+    all.forEach((ref, needed) -> {
+      ArrayNode on = dependencies.addObject().put("ref", ref).putArray("dependsOn");
+      needed.forEach(on::add);
+    });
     Files.writeString(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n");
   }
 }

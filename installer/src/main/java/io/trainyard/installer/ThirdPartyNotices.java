@@ -49,13 +49,12 @@ final class ThirdPartyNotices {
     out.append("Trainyard contains these third-party components (name, version, licence):\n\n");
     lines.forEach(line -> out.append(line).append('\n'));
     out.append("\nThe licences of the Java runtime are in its folder legal.\n");
-    jarsByText.forEach(
-        (text, owners) ->
-            out.append(SEPARATOR)
-                .append(String.join(", ", owners))
-                .append(SEPARATOR)
-                .append(text)
-                .append('\n'));
+    jarsByText.forEach((text, owners) ->
+        out.append(SEPARATOR)
+            .append(String.join(", ", owners))
+            .append(SEPARATOR)
+            .append(text)
+            .append('\n'));
     Files.writeString(file, out);
   }
 }

@@ -25,6 +25,7 @@ import org.jfree.data.xy.XYSeriesCollection;
  * its size, scene or theme changes. All places are fractions of the width and the height. Use it on
  * the JavaFX thread.
  */
+@SuppressWarnings("this-escape") // The listeners draw only after the constructors have returned.
 public abstract class ItemPlot extends Region {
   /** Room for dots at the ends of the axes. */
   private static final double PADDING = 0.025;

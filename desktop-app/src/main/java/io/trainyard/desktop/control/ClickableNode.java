@@ -32,7 +32,8 @@ public final class ClickableNode {
   public static void updateKeepingFocus(Pane lines, Runnable change) {
     Scene scene = lines.getScene();
     Node focused = scene == null ? null : scene.getFocusOwner();
-    String id = focused != null && focused.getParent() == lines ? focused.getId() : null;
+    String id =
+        focused != null && Objects.equals(focused.getParent(), lines) ? focused.getId() : null;
     change.run();
     if (id != null) {
       lines.getChildren().stream()

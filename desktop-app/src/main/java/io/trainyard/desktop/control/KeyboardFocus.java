@@ -30,7 +30,7 @@ public final class KeyboardFocus {
   /** Whether a control in this part of the window has the focus. */
   public static boolean isWithin(Node part) {
     Node focused = part.getScene() == null ? null : part.getScene().getFocusOwner();
-    while (focused != null && focused != part) {
+    while (focused != null && !focused.equals(part)) {
       focused = focused.getParent();
     }
     return focused != null;

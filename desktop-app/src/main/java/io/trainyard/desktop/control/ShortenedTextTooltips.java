@@ -1,5 +1,6 @@
 package io.trainyard.desktop.control;
 
+import java.util.Objects;
 import javafx.event.EventHandler;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -31,7 +32,7 @@ public final class ShortenedTextTooltips {
     Labeled at = event.getTarget() instanceof Node node ? labeledAt(node) : null;
     // Tables reuse their cells, so the text below the mouse may have changed.
     Labeled shortened = at != null && isShortened(at) ? at : null;
-    if (shortened != shown && shown != null && shown.getTooltip() == tooltip) {
+    if (!Objects.equals(shortened, shown) && shown != null && tooltip.equals(shown.getTooltip())) {
       shown.setTooltip(null);
     }
     shown = shortened;
@@ -41,7 +42,7 @@ public final class ShortenedTextTooltips {
     if (shortened.getTooltip() == null) {
       shortened.setTooltip(tooltip);
     }
-    if (shortened.getTooltip() == tooltip) {
+    if (Objects.equals(shortened.getTooltip(), tooltip)) {
       tooltip.setText(shortened.getText());
     }
   }
@@ -63,7 +64,7 @@ public final class ShortenedTextTooltips {
       return false;
     }
     return labeled.getChildrenUnmodifiable().stream()
-        .filter(child -> child instanceof Text && child != labeled.getGraphic())
+        .filter(child -> child instanceof Text && !child.equals(labeled.getGraphic()))
         .map(child -> ((Text) child).getText())
         .anyMatch(visible -> !visible.equals(labeled.getText()));
   }

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.control;
 
+import java.util.Objects;
 import javafx.application.Platform;
 import javafx.beans.InvalidationListener;
 import javafx.beans.Observable;
@@ -37,7 +38,7 @@ public final class TableColumns {
   private static <S> void fill(TableView<S> table, TableColumn<S, ?> column, double min) {
     double others =
         table.getVisibleLeafColumns().stream()
-            .filter(other -> other != column)
+            .filter(other -> !Objects.equals(other, column))
             .mapToDouble(TableColumn::getWidth)
             .sum();
     column.setPrefWidth(Math.max(min, table.getWidth() - others - SCROLL_BAR));

@@ -7,6 +7,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.text.TextAlignment;
 
 /** A framed part of a page with a title and a short note on the right. */
+@SuppressWarnings("this-escape") // No subclass overrides the methods that the constructor calls.
 public class TitledCard extends VBox {
   private final HBox head = new HBox();
   private final Label name = LabelFactory.of("", "card-title");

@@ -2,6 +2,7 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.task.UiThread;
+import java.util.Objects;
 import javafx.beans.value.ChangeListener;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -57,9 +58,9 @@ final class ContentFocus {
   /** Whether a node is still in the page, visible and enabled. */
   private boolean canHaveFocus(Node node) {
     Node part = node;
-    while (part != null && part != content && part.isVisible() && !part.isDisabled()) {
+    while (part != null && !part.equals(content) && part.isVisible() && !part.isDisabled()) {
       part = part.getParent();
     }
-    return part == content;
+    return Objects.equals(part, content);
   }
 }

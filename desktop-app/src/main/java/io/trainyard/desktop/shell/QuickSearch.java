@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -78,7 +79,7 @@ final class QuickSearch {
     overlay.getStyleClass().add("search-overlay");
     overlay.setVisible(false);
     overlay.setOnMousePressed(event -> {
-      if (event.getTarget() == overlay) {
+      if (Objects.equals(event.getTarget(), overlay)) {
         close();
       }
     });

@@ -21,6 +21,7 @@ import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import javafx.animation.Timeline;
 import javafx.geometry.Pos;
@@ -282,10 +283,10 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   private void show(Page page) {
     search.close();
-    if (visiblePage != null && visiblePage != page) {
+    if (visiblePage != null && !visiblePage.equals(page)) {
       visiblePage.onHidden();
     }
-    boolean same = visiblePage == page;
+    boolean same = Objects.equals(visiblePage, page);
     visiblePage = page;
     side.choose(page.name().place());
     updateContent();
@@ -314,10 +315,10 @@ final class WindowContent implements Navigation, AutoCloseable {
       return;
     }
     Node shown = WITHOUT_CLUSTER.contains(page.name()) ? page.node() : withCluster(page);
-    if (content.getChildren().isEmpty() || content.getChildren().get(0) != shown) {
+    if (content.getChildren().isEmpty() || !Objects.equals(content.getChildren().get(0), shown)) {
       boolean focused = KeyboardFocus.isWithin(content);
       content.getChildren().setAll(shown);
-      top.show(page, shown == page.node());
+      top.show(page, Objects.equals(shown, page.node()));
       if (focused) {
         focusContent();
       }

@@ -10,6 +10,7 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
@@ -74,7 +75,7 @@ class SideBarNotificationsTest {
           typing.requestFocus();
           Action undo = new Action("Undo", () -> events.add("undone"));
           notifications.show(Kind.INFO, "Archived", "", List.of(undo));
-          boolean stillTyping = scene.getFocusOwner() == typing;
+          boolean stillTyping = Objects.equals(scene.getFocusOwner(), typing);
           Button button = (Button) scene.lookup(".small");
           button.requestFocus();
           button.fire();

@@ -104,8 +104,7 @@ class TrainIT {
 
   private JsonNode trained(ModelType model) {
     String name = model.name().toLowerCase(Locale.ROOT);
-    return TRAINED.computeIfAbsent(
-        model, unused -> cluster.succeed("train", name, "--json").lastJson());
+    return TRAINED.computeIfAbsent(model, _ -> cluster.succeed("train", name, "--json").lastJson());
   }
 
   @Test

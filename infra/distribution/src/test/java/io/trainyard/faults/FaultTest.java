@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.acceptance.Mode;
 import io.trainyard.acceptance.OwnCluster;
-import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
@@ -63,7 +62,7 @@ abstract class FaultTest {
   /** Starts a run on this worker and waits for a checkpoint; all other workers stay free. */
   String startRunOn(UnsupervisedNode worker) {
     List<String> all = new ArrayList<>();
-    for (WorkerView unused : cluster.workersUp()) {
+    for (var _ : cluster.workersUp()) {
       all.add(submit(FaultTasks.large(null)));
     }
     String started =

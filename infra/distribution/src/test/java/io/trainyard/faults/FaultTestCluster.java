@@ -209,7 +209,7 @@ final class FaultTestCluster implements ObservedCluster {
   ReferenceRun referenceRun(@Nullable Integer workers) {
     return referenceRuns.computeIfAbsent(
         workers,
-        unused ->
+        _ ->
             ReferenceRun.lasting(
                 Duration.ofSeconds(10), 8, epochs -> FaultTasks.small(epochs, workers), runs()));
   }

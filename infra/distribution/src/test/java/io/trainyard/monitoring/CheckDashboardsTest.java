@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** check-dashboards.py, with a server that answers as Prometheus does. */
 class CheckDashboardsTest {
-  private static final String SERIES = "{\"value\": [1, \"%1$s\"], \"values\": [[1, \"%1$s\"]]}";
 
   @TempDir Path secrets;
 
@@ -57,7 +56,12 @@ class CheckDashboardsTest {
         URLDecoder.decode(new String(exchange.getRequestBody().readAllBytes(), UTF_8), UTF_8);
     String value = request.contains("trainyard_run_epoch") ? "NaN" : "0";
     boolean empty = request.contains("trainyard_run_loss") || request.contains("$");
-    String body = "{\"data\": {\"result\": [" + (empty ? "" : SERIES.formatted(value)) + "]}}";
+    String body =
+        "{\"data\": {\"result\": ["
+            + (empty
+                ? ""
+                : "{\"value\": [1, \"%1$s\"], \"values\": [[1, \"%1$s\"]]}".formatted(value))
+            + "]}}";
     exchange.sendResponseHeaders(200, body.length());
     exchange.getResponseBody().write(body.getBytes(UTF_8));
     exchange.close();

@@ -2,6 +2,7 @@ package io.trainyard.window;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -53,7 +54,8 @@ final class AccessibilityCheck {
     Set<String> found = new TreeSet<>();
     for (Node node : focusable(root)) {
       boolean labelled =
-          all.stream().anyMatch(other -> other instanceof Label l && l.getLabelFor() == node);
+          all.stream()
+              .anyMatch(other -> other instanceof Label l && Objects.equals(l.getLabelFor(), node));
       if (!labelled && !hasName(node)) {
         found.add(node.toString());
       }

@@ -19,7 +19,7 @@ final class RunColumn extends TableColumn<RunRow, RunEntry> {
    * table would compute it at each of some 50,000 comparisons.
    */
   Comparator<RunRow> order() {
-    int sign = getSortType() == SortType.DESCENDING ? -1 : 1;
-    return (a, b) -> sign * a.sortValue(sortValue).compareTo(b.sortValue(sortValue));
+    Comparator<RunRow> rising = (a, b) -> a.sortValue(sortValue).compareTo(b.sortValue(sortValue));
+    return getSortType() == SortType.DESCENDING ? rising.reversed() : rising;
   }
 }

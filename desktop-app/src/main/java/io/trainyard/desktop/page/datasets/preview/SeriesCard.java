@@ -146,7 +146,7 @@ final class SeriesCard extends VBox {
   }
 
   private void addCountries() {
-    Function<String, String> name = code -> new Locale("", code).getDisplayCountry(texts.locale());
+    Function<String, String> name = code -> Locale.of("", code).getDisplayCountry(texts.locale());
     ComboBox<String> box = add("holidays", "none", name, this::chooseCalendar);
     Stream.of(Locale.getISOCountries())
         .sorted(Comparator.comparing(name, Collator.getInstance(texts.locale())))
