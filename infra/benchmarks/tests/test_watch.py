@@ -266,14 +266,18 @@ def with_fake_tensors(model: Any, x: Tensor) -> Any:
         return model(x).shape
 
 
+# PyTorch has deprecated these functions and hides them from type checkers, but scripts use them.
+JIT: Any = torch.jit
+
+
 def traced_size(model: Any, x: Tensor) -> int:
-    traced = torch.jit.trace(model, x)  # type: ignore[no-untyped-call]
+    traced = JIT.trace(model, x)
     return len(list(traced.inlined_graph.nodes()))
 
 
 TRANSFORMS: dict[str, Callable[[Any, Tensor], Any]] = {
     "trace": traced_size,
-    "script": lambda model, x: torch.jit.script(model)(x).tolist(),
+    "script": lambda model, x: JIT.script(model)(x).tolist(),
     "export": lambda model, x: graph_size(torch.export.export(model, (x,))),
     "strict export": lambda model, x: graph_size(torch.export.export(model, (x,), strict=True)),
     "fx": lambda model, x: graph_size(torch.fx.symbolic_trace(model)),
