@@ -266,18 +266,7 @@ def with_fake_tensors(model: Any, x: Tensor) -> Any:
         return model(x).shape
 
 
-# PyTorch has deprecated these functions and hides them from type checkers, but scripts use them.
-JIT: Any = torch.jit
-
-
-def traced_size(model: Any, x: Tensor) -> int:
-    traced = JIT.trace(model, x)
-    return len(list(traced.inlined_graph.nodes()))
-
-
 TRANSFORMS: dict[str, Callable[[Any, Tensor], Any]] = {
-    "trace": traced_size,
-    "script": lambda model, x: JIT.script(model)(x).tolist(),
     "export": lambda model, x: graph_size(torch.export.export(model, (x,))),
     "strict export": lambda model, x: graph_size(torch.export.export(model, (x,), strict=True)),
     "fx": lambda model, x: graph_size(torch.fx.symbolic_trace(model)),
@@ -287,7 +276,6 @@ TRANSFORMS: dict[str, Callable[[Any, Tensor], Any]] = {
 }
 
 
-@pytest.mark.filterwarnings("ignore:`torch.jit")
 @pytest.mark.parametrize("name", TRANSFORMS)
 def test_a_watched_model_is_traced_as_any_other(reports: Reports, name: str) -> None:
     model, x = nn.Sequential(nn.Linear(8, 4), nn.ReLU(), nn.Linear(4, 3)), torch.randn(32, 8)
