@@ -136,6 +136,10 @@ record RecordedAnswer(
         .forEach((old, name) ->
             Optional.ofNullable(fields.remove(old)).ifPresent(value -> fields.set(name, value)));
     fields.remove(List.of("outputDropout", "scaledRounds"));
+    if (fields.has("script") && fields.has("hyperparameters")) {
+      // These were placeholders, with which a script posed as an MLP.
+      fields.remove(List.of("model", "dataset", "hyperparameters", "steering"));
+    }
     return fields;
   }
 

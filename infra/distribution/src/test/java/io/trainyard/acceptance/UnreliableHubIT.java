@@ -79,7 +79,9 @@ class UnreliableHubIT {
         .allMatch(request -> request.authorization().equals("Bearer " + TOKEN));
     assertThat(Duration.ofNanos(requests.get(1).nanos() - requests.get(0).nanos()))
         .isGreaterThanOrEqualTo(Duration.ofSeconds(UnreliableHub.BUSY_SECONDS));
-    assertThat(requests.get(3).position()).isGreaterThan(UnreliableHub.BYTES_BEFORE_THE_BREAK / 2);
+    assertThat(requests.get(3).position())
+        .as("%s", requests)
+        .isGreaterThan(UnreliableHub.BYTES_BEFORE_THE_BREAK / 2);
   }
 
   private static void assertNoLogHasTheToken(Path home) throws IOException {
