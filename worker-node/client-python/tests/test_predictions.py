@@ -179,7 +179,9 @@ def test_the_order_of_day_and_month_can_be_given(prices):
 
 
 def test_refuses_dates_that_a_spreadsheet_has_swapped(prices):
-    rows = houses(6).assign(sold=["2022-04-08", "23/06/2022"] * 3)
+    converted = ["2022-04-08", "2022-04-04", "2022-06-06"]
+    left = ["23/06/2022", "14/07/2022", "30/08/2022"]
+    rows = houses(6).assign(sold=converted + left)
 
     with pytest.raises(trainyard.TrainyardError, match="probably means 2022-08-04"):
         prices.predict(rows)

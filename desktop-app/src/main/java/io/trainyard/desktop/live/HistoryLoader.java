@@ -79,7 +79,7 @@ final class HistoryLoader {
   private CompletableFuture<StoredTelemetry> startAgain() {
     requestedAt = System.nanoTime();
     CompletableFuture<StoredTelemetry> started =
-        CompletableFuture.supplyAsync(source, task -> DaemonThreads.start("feed-history", task));
+        CompletableFuture.supplyAsync(source, DaemonThreads.perTask("feed-history"));
     request = started;
     return started;
   }

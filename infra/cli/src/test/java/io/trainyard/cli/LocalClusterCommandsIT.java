@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -99,7 +100,8 @@ class LocalClusterCommandsIT {
       throws Exception {
     CommandSession watcher = new CommandSession(home, false, "");
     CompletableFuture<Integer> watching =
-        CompletableFuture.supplyAsync(() -> watcher.run("up", "--services-only"));
+        CompletableFuture.supplyAsync(
+            () -> watcher.run("up", "--services-only"), DaemonThreads.perTask("test"));
     await().atMost(START).until(() -> watcher.out().contains("Watching the services."));
     assertThat(leftBehind.isAlive()).isFalse();
     assertThat(services()).hasSize(3).allMatch(ProcessHandle::isAlive);

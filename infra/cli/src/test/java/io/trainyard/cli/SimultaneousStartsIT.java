@@ -6,6 +6,7 @@ import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.port.PortAvailability;
 import io.trainyard.localcluster.supervise.ServiceStatus;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -36,7 +37,8 @@ class SimultaneousStartsIT {
     CommandSession first = session(firstHome);
     CommandSession second = session(secondHome);
 
-    CompletableFuture<Integer> other = CompletableFuture.supplyAsync(() -> up(first, port));
+    CompletableFuture<Integer> other =
+        CompletableFuture.supplyAsync(() -> up(first, port), DaemonThreads.perTask("test"));
     boolean secondWon = up(second, port) == 0;
 
     assertThat(other.join() == 0).as(first.err() + second.err()).isNotEqualTo(secondWon);

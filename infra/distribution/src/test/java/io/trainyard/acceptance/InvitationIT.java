@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,7 +165,8 @@ class InvitationIT {
         "--detach");
     String run = carol.succeed("pause", "last", "--json").json().findValue("runId").asText();
     CompletableFuture<ShellCommand.Result> following =
-        CompletableFuture.supplyAsync(() -> carol.run("logs", run, "--follow"));
+        CompletableFuture.supplyAsync(
+            () -> carol.run("logs", run, "--follow"), DaemonThreads.perTask("test"));
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() ->

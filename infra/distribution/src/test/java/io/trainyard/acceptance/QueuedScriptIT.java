@@ -12,6 +12,7 @@ import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.Role;
 import io.trainyard.system.script.queue.ScriptWorkspaces;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,7 +183,8 @@ class QueuedScriptIT extends QueuedScriptFixture {
     awaitLine(run, "ready");
     String zip = folder.resolve("backup.zip").toString();
     CompletableFuture<ShellCommand.Result> backup =
-        CompletableFuture.supplyAsync(() -> cluster.trainyard("backup", zip));
+        CompletableFuture.supplyAsync(
+            () -> cluster.trainyard("backup", zip), DaemonThreads.perTask("test"));
     ScriptWorkspaces workspaces = ScriptWorkspaces.of(cluster.home());
     await().until(() -> workspaces.obstacle().isPresent());
     String next = begin("true");

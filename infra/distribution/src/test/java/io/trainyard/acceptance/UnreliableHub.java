@@ -2,6 +2,7 @@ package io.trainyard.acceptance;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -44,7 +45,8 @@ final class UnreliableHub implements AutoCloseable {
     switch (requests.size()) {
       case 1 -> refuse(exchange, 429, "RateLimit", "\"resolvers\";r=0;t=" + BUSY_SECONDS);
       case 2 ->
-          CompletableFuture.delayedExecutor(SLOW_SECONDS, TimeUnit.SECONDS)
+          CompletableFuture.delayedExecutor(
+                  SLOW_SECONDS, TimeUnit.SECONDS, DaemonThreads.perTask("test"))
               .execute(() -> send(exchange, position, BYTES_BEFORE_THE_BREAK));
       case 3 -> refuse(exchange, 503, "Retry-After", "2");
       default -> send(exchange, position, file.length);

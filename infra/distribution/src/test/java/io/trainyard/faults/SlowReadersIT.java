@@ -10,6 +10,7 @@ import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.node.messaging.TelemetrySender;
 import io.trainyard.store.kafka.KafkaClients;
 import io.trainyard.store.kafka.KafkaLog;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +55,8 @@ class SlowReadersIT extends FaultTest {
       long moment = FaultMeasurement.now();
       String stalledBefore = stalledClients();
       CompletableFuture<Void> resumed =
-          CompletableFuture.runAsync(() -> resumeOnceDetected(stalled, stalledBefore));
+          CompletableFuture.runAsync(
+              () -> resumeOnceDetected(stalled, stalledBefore), DaemonThreads.perTask("test"));
       write();
       await()
           .atMost(FaultTestCluster.TIMEOUT)

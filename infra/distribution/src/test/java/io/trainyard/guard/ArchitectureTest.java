@@ -21,6 +21,8 @@ import java.io.ObjectInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -367,6 +369,15 @@ class ArchitectureTest {
             "ModelKinds",
             "SyntheticDigitDataset");
   }
+
+  @ArchTest
+  static final ArchRule nothingBlocksTheCommonPool =
+      noClasses()
+          .should()
+          .callMethod(CompletableFuture.class, "supplyAsync", Supplier.class)
+          .orShould()
+          .callMethod(CompletableFuture.class, "runAsync", Runnable.class)
+          .because("it has one thread on two cores, and also reports the end of child processes");
 
   @ArchTest static final ArchRule nothingSleeps = SleepRule.RULE;
 }

@@ -3,6 +3,7 @@ package io.trainyard.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.system.thread.DaemonThreads;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -25,7 +26,8 @@ class HttpsAddressTest {
       List<URI> addresses = List.of(URI.create("https" + place), URI.create("http" + place));
       TrainyardClient client = new TrainyardClient(ClientConfig.of(addresses, ""));
 
-      call = CompletableFuture.runAsync(() -> client.datasets().list());
+      call =
+          CompletableFuture.runAsync(() -> client.datasets().list(), DaemonThreads.perTask("test"));
 
       try (Socket connection = node.accept()) {
         assertThat(connection.getInputStream().read()).isEqualTo(TLS_HANDSHAKE);

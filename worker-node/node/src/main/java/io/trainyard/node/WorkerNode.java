@@ -51,7 +51,8 @@ final class WorkerNode {
     // A worker that starts on demand skips the warm-up, because a run waits for it.
     CompletableFuture<NativeReport> warm =
         CompletableFuture.supplyAsync(
-            config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
+            config.demandFile().isPresent() ? runtime::report : runtime::warmUp,
+            DaemonThreads.perTask("native-warm-up"));
 
     ScriptOffers offers = new ScriptOffers(config.home(), System.getenv());
     NodeInfrastructure shared = NodeInfrastructure.open(config, nodeResources);

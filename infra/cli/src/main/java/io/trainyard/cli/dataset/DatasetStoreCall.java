@@ -5,6 +5,7 @@ import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,8 @@ public final class DatasetStoreCall {
   private StoreAnswer follow(Function<DatasetsClient, StoreAnswer> call)
       throws InterruptedException {
     CompletableFuture<StoreAnswer> answer =
-        CompletableFuture.supplyAsync(() -> call.apply(datasets));
+        CompletableFuture.supplyAsync(
+            () -> call.apply(datasets), DaemonThreads.perTask("dataset-store"));
     String last = "";
     while (!FutureWait.completesWithin(answer, pollInterval)) {
       String now = currentStep().orElse(last);

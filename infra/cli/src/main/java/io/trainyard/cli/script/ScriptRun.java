@@ -11,6 +11,7 @@ import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.system.script.ScriptSink;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ final class ScriptRun implements ScriptSink {
         new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null), messages);
     try {
       var _ =
-          CompletableFuture.supplyAsync(run::begun)
+          CompletableFuture.supplyAsync(run::begun, DaemonThreads.perTask("script-begin"))
               .completeOnTimeout("", 5, TimeUnit.SECONDS)
               .join();
     } catch (CompletionException e) {

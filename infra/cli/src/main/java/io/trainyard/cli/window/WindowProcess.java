@@ -1,5 +1,6 @@
 package io.trainyard.cli.window;
 
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,7 +42,8 @@ record WindowProcess(Process process) {
    */
   int awaitEnd(OutputStream output, Duration limit) throws IOException, InterruptedException {
     // Process.destroyForcibly would close the output while it is read.
-    CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
+    CompletableFuture.delayedExecutor(
+            limit.toMillis(), TimeUnit.MILLISECONDS, DaemonThreads.perTask("window-limit"))
         .execute(process.toHandle()::destroyForcibly);
     return await(output, limit);
   }

@@ -19,6 +19,7 @@ import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.StartFailure;
 import io.trainyard.localcluster.supervise.SupervisorThread.Snapshot;
 import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -166,7 +167,13 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
     if (options.extraWorkers()) {
       ExtraWorkers.startFor(started, ThreadLimit.of(System.getenv()));
     }
-    var _ = started.supervisor().outcome().thenAcceptAsync(failed -> failed.ifPresent(this::fail));
+    var _ =
+        started
+            .supervisor()
+            .outcome()
+            .thenAcceptAsync(
+                failed -> failed.ifPresent(this::fail),
+                DaemonThreads.perTask("supervisor-failure"));
   }
 
   /** The supervisor has already started to stop the services. */
@@ -201,7 +208,9 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
     excerpt = lines;
     failure = sentence;
     revision.increment();
-    Executor later = CompletableFuture.delayedExecutor(SECONDS_AFTER_FAILURE, TimeUnit.SECONDS);
+    Executor later =
+        CompletableFuture.delayedExecutor(
+            SECONDS_AFTER_FAILURE, TimeUnit.SECONDS, DaemonThreads.perTask("supervisor-failure"));
     var _ =
         CompletableFuture.runAsync(this::down, later)
             .whenComplete((done, e) -> LOG.info("exiting after a failed start"));

@@ -9,6 +9,7 @@ import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.home.LocalAccessToken;
 import io.trainyard.localcluster.process.StartedProcessesFile;
 import io.trainyard.localcluster.supervise.ChildProcessListener;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -66,7 +67,9 @@ final class WorkerExitReporter implements ChildProcessListener {
         endpoints,
         nodeIdPrefix,
         token,
-        delay -> CompletableFuture.delayedExecutor(delay.toSeconds(), TimeUnit.SECONDS));
+        delay ->
+            CompletableFuture.delayedExecutor(
+                delay.toSeconds(), TimeUnit.SECONDS, DaemonThreads.perTask("worker-exit")));
   }
 
   WorkerExitReporter(

@@ -7,6 +7,7 @@ import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,13 +109,15 @@ class StatusWatchTest {
   }
 
   private CompletableFuture<Optional<LocalClusterStatus>> later() {
-    return CompletableFuture.supplyAsync(() -> {
-      try {
-        return watch.next(LONG);
-      } catch (IOException e) {
-        throw new java.io.UncheckedIOException(e);
-      }
-    });
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return watch.next(LONG);
+          } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+          }
+        },
+        DaemonThreads.perTask("test"));
   }
 
   private void change(LocalClusterPhase to) {

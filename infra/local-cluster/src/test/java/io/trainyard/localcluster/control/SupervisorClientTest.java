@@ -9,6 +9,7 @@ import io.trainyard.localcluster.StubServer;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.process.ProcessIdentity;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -56,7 +57,8 @@ class SupervisorClientTest {
   void treatsASupervisorThatExitsWhileAnsweringAsStopped(String said) throws Exception {
     try (ServerSocket supervisor = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
       TrainyardHome home = homeWithSupervisorAt(supervisor.getLocalPort());
-      var answering = CompletableFuture.runAsync(() -> answer(supervisor, said));
+      var answering =
+          CompletableFuture.runAsync(() -> answer(supervisor, said), DaemonThreads.perTask("test"));
 
       assertThat(new SupervisorClient(home).down()).isEmpty();
 

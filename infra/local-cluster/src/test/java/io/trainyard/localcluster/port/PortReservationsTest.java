@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.system.thread.DaemonThreads;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashSet;
@@ -23,7 +24,8 @@ class PortReservationsTest {
     try (PortReservations first = PortReservations.ofThisMachine();
         PortReservations second = PortReservations.ofThisMachine()) {
       CompletableFuture<Set<String>> one =
-          CompletableFuture.supplyAsync(() -> allocate(first, start));
+          CompletableFuture.supplyAsync(
+              () -> allocate(first, start), DaemonThreads.perTask("test"));
       Set<String> two = allocate(second, start);
 
       assertThat(one.join()).hasSizeGreaterThan(10).doesNotContainAnyElementsOf(two);

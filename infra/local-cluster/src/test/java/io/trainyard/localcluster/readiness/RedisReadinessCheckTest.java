@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.localcluster.ServiceLogin;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -43,7 +44,7 @@ class RedisReadinessCheckTest {
   }
 
   private static CompletableFuture<Boolean> ask(ReadinessCheck check) {
-    return CompletableFuture.supplyAsync(check::isReady);
+    return CompletableFuture.supplyAsync(check::isReady, DaemonThreads.perTask("test"));
   }
 
   private static boolean answer(Socket connection, String folder, CompletableFuture<Boolean> asked)

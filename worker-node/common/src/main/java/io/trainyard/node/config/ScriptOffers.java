@@ -33,8 +33,7 @@ public final class ScriptOffers implements Supplier<ScriptOffer> {
     this.environment = environment;
     this.workspaces = ScriptWorkspaces.of(home);
     this.gpus =
-        CompletableFuture.supplyAsync(
-            () -> Gpus.find(environment), task -> DaemonThreads.start("gpus", task));
+        CompletableFuture.supplyAsync(() -> Gpus.find(environment), DaemonThreads.perTask("gpus"));
   }
 
   public ScriptPermission permission() throws IOException {

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -173,13 +174,15 @@ class ComputeThreadsTest {
       CountDownLatch all = new CountDownLatch(4);
       CompletableFuture<Void> end = new CompletableFuture<>();
       CompletableFuture<Void> work =
-          CompletableFuture.runAsync(() ->
-              first.forEach(
-                  4,
-                  piece -> {
-                    meet(all);
-                    end.join();
-                  }));
+          CompletableFuture.runAsync(
+              () ->
+                  first.forEach(
+                      4,
+                      piece -> {
+                        meet(all);
+                        end.join();
+                      }),
+              DaemonThreads.perTask("test"));
       all.await();
 
       second.forEach(1, piece -> until(() -> second.allowed() == 2 && first.allowed() == 3));

@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.service.DatasetUpload;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,8 @@ class DatasetNamesIT extends DatasetsServiceFixture {
   void concurrentUploadsOfTheSameFilesGiveOneDataset() throws IOException {
     DatasetUpload one = upload("twice", 20_000, 4);
 
-    CompletableFuture<StoreAnswer> other = CompletableFuture.supplyAsync(() -> datasets.add(one));
+    CompletableFuture<StoreAnswer> other =
+        CompletableFuture.supplyAsync(() -> datasets.add(one), DaemonThreads.perTask("test"));
     StoreAnswer mine = datasets.add(one);
 
     assertThat(Stream.of(mine, other.join()).map(StoreAnswer::status))

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.node.config.Role;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -79,7 +80,8 @@ class HostileRequestsTest {
   void aConnectionThatSendsItsHeadersTooSlowlyIsClosed() throws Exception {
     try (RawHttpClient slow = new RawHttpClient(node.port())) {
       slow.send("GET /health HTTP/1.1\r\n");
-      CompletableFuture<String> end = CompletableFuture.supplyAsync(() -> read(slow));
+      CompletableFuture<String> end =
+          CompletableFuture.supplyAsync(() -> read(slow), DaemonThreads.perTask("test"));
       await("the node closes the connection although bytes keep coming")
           .pollInterval(Duration.ofMillis(100))
           .until(() -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.node.config.Role;
+import io.trainyard.system.thread.DaemonThreads;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,8 @@ class WebServerStartTest {
     Promise<Void> listening = Promise.promise();
     CompletableFuture<Void> start =
         CompletableFuture.runAsync(
-            () -> WebServer.awaitListening(listening.future(), "127.0.0.1:5000"));
+            () -> WebServer.awaitListening(listening.future(), "127.0.0.1:5000"),
+            DaemonThreads.perTask("test"));
 
     await()
         .during(Duration.ofSeconds(WebServer.CLOSE_SECONDS + 1))

@@ -29,6 +29,7 @@ import io.trainyard.store.redis.RedisSettings;
 import io.trainyard.store.table.DatasetTable;
 import io.trainyard.store.table.RunHistory;
 import io.trainyard.store.table.TokenStore;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +74,8 @@ public final class ClusterStores implements Stores {
       ClusterSettings settings, Duration timeout, Clock clock, MeterRegistry meters) {
     CompletableFuture<CassandraSession> opening =
         CompletableFuture.supplyAsync(
-            () -> CassandraSession.open(settings.cassandra(), timeout, meters));
+            () -> CassandraSession.open(settings.cassandra(), timeout, meters),
+            DaemonThreads.perTask("cassandra-connect"));
     KafkaLog log = KafkaLog.open(settings.kafka(), settings.kafkaClusterId(), timeout);
     return new ClusterStores(log, settings.redis(), opening, clock, meters);
   }

@@ -11,6 +11,7 @@ import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.testing.CassandraTables;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.UnixSignals;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -83,7 +84,8 @@ class SlowCassandraIT {
 
   private void pauseCassandra() {
     UnixSignals.freeze(pid);
-    CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS).execute(() -> UnixSignals.thaw(pid));
+    CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, DaemonThreads.perTask("test"))
+        .execute(() -> UnixSignals.thaw(pid));
   }
 
   private static BlobContent noise(int parts, IntConsumer beforePart) {

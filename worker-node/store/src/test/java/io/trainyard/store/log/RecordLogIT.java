@@ -13,6 +13,7 @@ import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.testing.Samples;
 import io.trainyard.store.testing.TestStores;
 import io.trainyard.store.testing.WithBothStores;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -125,7 +126,9 @@ class RecordLogIT {
 
   private static CompletableFuture<Void> soon(Runnable step) {
     return CompletableFuture.runAsync(
-        step, CompletableFuture.delayedExecutor(BRIEFLY.toMillis(), TimeUnit.MILLISECONDS));
+        step,
+        CompletableFuture.delayedExecutor(
+            BRIEFLY.toMillis(), TimeUnit.MILLISECONDS, DaemonThreads.perTask("test")));
   }
 
   @Test

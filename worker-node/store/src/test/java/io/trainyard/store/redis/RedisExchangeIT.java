@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.trainyard.store.cache.ExchangeException;
 import io.trainyard.store.testing.RealServices;
 import io.trainyard.store.testing.RealServicesExtension;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +42,8 @@ class RedisExchangeIT {
     try (RedisExchange exchange = exchange(services)) {
       // Redis still waits when the client gives up.
       CompletableFuture<?> hanging =
-          CompletableFuture.runAsync(() -> exchange.pop("silent", Duration.ofHours(1)));
+          CompletableFuture.runAsync(
+              () -> exchange.pop("silent", Duration.ofHours(1)), DaemonThreads.perTask("test"));
       services.inRedis(redis ->
           await().until(() -> !redis.sync().info("clients").contains("blocked_clients:0")));
       assertThatThrownBy(() -> exchange.get("behind")).isInstanceOf(ExchangeException.class);

@@ -1,5 +1,6 @@
 package io.trainyard.system.thread;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
 /** Creates named threads that do not keep the program from exiting. */
@@ -8,6 +9,14 @@ public final class DaemonThreads {
 
   public static ThreadFactory named(String name) {
     return work -> unstarted(name, work);
+  }
+
+  /**
+   * Starts a thread for each task. Blocking work needs this, because the default executor of
+   * CompletableFuture has a single thread on a computer with two cores.
+   */
+  public static Executor perTask(String name) {
+    return work -> start(name, work);
   }
 
   public static Thread unstarted(String name, Runnable work) {

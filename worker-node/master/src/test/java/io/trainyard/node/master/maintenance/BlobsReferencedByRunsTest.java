@@ -12,6 +12,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +52,7 @@ class BlobsReferencedByRunsTest {
   void waitsUntilTheRegistryHasCaughtUpWithTheBrokers() {
     savedElsewhere();
     CompletableFuture<Set<String>> asked =
-        CompletableFuture.supplyAsync(names(Duration.ofMinutes(1)));
+        CompletableFuture.supplyAsync(names(Duration.ofMinutes(1)), DaemonThreads.perTask("test"));
 
     journal.catchUp(scenario.registry());
 

@@ -1,5 +1,6 @@
 package io.trainyard.system.script.queue;
 
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,8 @@ public final class Programs {
     var _ =
         CompletableFuture.runAsync(
             process::destroyForcibly,
-            CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));
+            CompletableFuture.delayedExecutor(
+                limit.toMillis(), TimeUnit.MILLISECONDS, DaemonThreads.perTask("program-limit")));
     process.getOutputStream().close();
     try (InputStream out = process.getInputStream()) {
       String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);

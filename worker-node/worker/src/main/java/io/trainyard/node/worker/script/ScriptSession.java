@@ -113,7 +113,7 @@ final class ScriptSession implements TrainingSession, Runnable {
                 }
                 host.stop(why);
               },
-              task -> DaemonThreads.start("script-stop", task));
+              DaemonThreads.perTask("script-stop"));
       Steps steps = new Steps(host, stopped);
       ScriptEnd end =
           execute(

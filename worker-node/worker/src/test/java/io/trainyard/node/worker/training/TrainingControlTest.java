@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.system.thread.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,7 +24,8 @@ class TrainingControlTest {
   @Test
   void suspendsTheTrainingUntilItMayContinue() {
     mayTrain.set(false);
-    CompletableFuture<Boolean> gate = CompletableFuture.supplyAsync(control::isStopRequested);
+    CompletableFuture<Boolean> gate =
+        CompletableFuture.supplyAsync(control::isStopRequested, DaemonThreads.perTask("test"));
     await().until(() -> calls.get() >= 2);
     assertThat(gate).isNotDone();
 
@@ -36,7 +38,8 @@ class TrainingControlTest {
   @Test
   void stopsASuspendedTraining() {
     mayTrain.set(false);
-    CompletableFuture<Boolean> gate = CompletableFuture.supplyAsync(control::isStopRequested);
+    CompletableFuture<Boolean> gate =
+        CompletableFuture.supplyAsync(control::isStopRequested, DaemonThreads.perTask("test"));
     await().until(() -> calls.get() >= 2);
 
     control.stop(TrainingControl.StopMode.IMMEDIATE);
@@ -76,11 +79,13 @@ class TrainingControlTest {
         .isInstanceOf(TrainingStoppedException.class);
     AtomicInteger tries = new AtomicInteger();
     CompletableFuture<Void> saving =
-        CompletableFuture.runAsync(() ->
-            control.retryUntilImmediateStop(() -> {
-              tries.incrementAndGet();
-              return fail();
-            }));
+        CompletableFuture.runAsync(
+            () ->
+                control.retryUntilImmediateStop(() -> {
+                  tries.incrementAndGet();
+                  return fail();
+                }),
+            DaemonThreads.perTask("test"));
     await().until(() -> tries.get() >= 2);
     assertThat(saving).isNotDone();
 
