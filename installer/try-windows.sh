@@ -28,7 +28,7 @@ cd "$(dirname "$0")/.."
 sources=$PWD
 results=$sources/installer/target/tried-windows
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/trainyard
-jdk=$cache/windows-jdk/Library/lib/jvm
+jdk=$cache/windows-jdk-25/Library/lib/jvm
 work=$(mktemp -d /var/tmp/trainyard-wine.XXXXXX)
 screen=
 mkdir -p "$results"
@@ -103,8 +103,8 @@ build() {
   local tool
   if [ ! -x "$jdk/bin/jpackage" ]; then
     command -v micromamba >/dev/null || fail "install micromamba first; it brings the JDK for Windows"
-    rm -rf "$cache/windows-jdk"
-    micromamba create -qy -p "$cache/windows-jdk" --platform win-64 -c conda-forge --no-deps openjdk=25
+    rm -rf "$cache/windows-jdk-25"
+    micromamba create -qy -p "$cache/windows-jdk-25" --platform win-64 -c conda-forge --no-deps openjdk=25
     # The build calls these tools without ".exe". The JDK of conda-forge has no Visual C++ libraries, so they take Wine's.
     for tool in jlink jpackage; do
       # shellcheck disable=SC2016

@@ -31,7 +31,7 @@ RUN gateway=infra/local-cluster/src/main && \
 
 FROM ${JRE_IMAGE}
 # ND4J needs the OpenMP runtime; heif-convert reads HEIC and AVIF pictures, and FFmpeg M4A and Opus.
-RUN apt-get update && apt-get install -y --no-install-recommends libgomp1 libheif-examples ffmpeg && rm -rf /var/lib/apt/lists/* && \
+RUN apt-get update && apt-get install -y --no-install-recommends libgomp1 libheif-examples libheif-plugin-libde265 libheif-plugin-dav1d ffmpeg && rm -rf /var/lib/apt/lists/* && \
     groupadd --gid 10001 trainyard && \
     useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/trainyard --shell /usr/sbin/nologin trainyard && \
     mkdir -p /var/lib/trainyard /var/lib/trainyard-threads /opt/trainyard/natives /run/trainyard && \

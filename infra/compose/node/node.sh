@@ -28,7 +28,7 @@ if cpu=$(grep -m 1 '^flags' /proc/cpuinfo); then
       ;;
   esac
 fi
-# With ARM's SVE, Java 17 compiles no comparisons and blends of vectors. With NEON, it does.
+# With ARM's SVE, Java 17 compiled no comparisons and blends of vectors. With NEON, it did. Java 25 was not measured.
 if [ "$(uname -m)" = aarch64 ] && grep -q '^Features.*\bsve\b' /proc/cpuinfo; then
   vectors=(-XX:UseSVE=0)
 fi
@@ -60,7 +60,7 @@ fi
 natives=/opt/trainyard/natives
 flags=(
   -XX:+UseSerialGC -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError
-  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
   -XX:MetaspaceSize=96m -XX:MaxDirectMemorySize=256m
   -Dorg.bytedeco.javacpp.maxphysicalbytes=0
   -Dorg.bytedeco.javacpp.cachedir="$natives"

@@ -39,7 +39,7 @@
   !insertmacro ForOwnProcesses NoteProcess
   ${If} $7 == running
     ; Runs save a checkpoint. What remains are windows, commands and other homes, whose data survives a crash.
-    nsExec::ExecToLog /TIMEOUT=120000 '"$INSTDIR\runtime\bin\java.exe" -XX:TieredStopAtLevel=1 -cp "$INSTDIR\app\lib\cli\*" io.trainyard.cli.Main down'
+    nsExec::ExecToLog /TIMEOUT=120000 '"$INSTDIR\runtime\bin\java.exe" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp "$INSTDIR\app\lib\cli\*" io.trainyard.cli.Main down'
     Pop $0
     !insertmacro ForOwnProcesses EndProcess
     ; A supervisor may have restarted a node before it was ended itself.

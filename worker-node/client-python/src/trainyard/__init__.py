@@ -4,6 +4,12 @@
 >>> model.predict(new_rows)
 """
 
+import sys
+
+# A queued script gets this package on its PYTHONPATH, so pip has not checked the version.
+if sys.version_info < (3, 14):  # noqa: UP036
+    raise ImportError(f"trainyard needs Python 3.14 or later, and {sys.executable} is older.")
+
 from .cluster import Cluster, connect
 from .errors import AccessError, DataWarning, RunFailedError, TrainyardError
 from .estimate import Estimate

@@ -48,7 +48,7 @@ final class ThirdPartyNotices {
     StringBuilder out = new StringBuilder();
     out.append("Trainyard contains these third-party components (name, version, licence):\n\n");
     lines.forEach(line -> out.append(line).append('\n'));
-    out.append("\nThe licences of the Java runtime are in its folder legal.\n");
+    out.append("\nThe licences of each Java runtime are in its folder legal.\n");
     jarsByText.forEach((text, owners) ->
         out.append(SEPARATOR)
             .append(String.join(", ", owners))

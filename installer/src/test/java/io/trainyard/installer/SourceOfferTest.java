@@ -23,7 +23,7 @@ class SourceOfferTest {
 
     assertThat(offer(bill.parts().values()))
         .contains("Trainyard 1.2.3", "Temurin 17.0.1+2", "three years")
-        .contains("OpenJDK 17", "libquadmath", "Eigen")
+        .contains("OpenJDK 25", "OpenJDK 17", "libquadmath", "Eigen")
         .doesNotContain("OpenBLAS 0", "{");
   }
 

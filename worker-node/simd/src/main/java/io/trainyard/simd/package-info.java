@@ -38,11 +38,11 @@
  * <p>Each lane of a vector holds a sum of its own, so results depend neither on the width of the
  * vectors nor on whether the code is compiled yet.
  *
- * <p>Java 17 keeps vectors in registers only within one small compiled method; otherwise it
- * allocates each on the heap, and the code is 30 times slower. So the innermost methods name each
- * vector in a variable, pass none to another method, and change none in two nested loops. In
- * production, flags (see {@code NodeJvmTuning}) tell the JVM to compile these methods early, to
- * wait for that, and to inline none of them, so avoid calls in innermost loops.
+ * <p>The JIT compiler keeps vectors in registers only within one small compiled method; otherwise
+ * it allocates each on the heap, and the code is 30 times slower (measured on Java 17). So the
+ * innermost methods name each vector in a variable, pass none to another method, and change none in
+ * two nested loops. In production, flags (see {@code NodeJvmTuning}) tell the JVM to compile these
+ * methods early, to wait for that, and to inline none of them, so avoid calls in innermost loops.
  *
  * <p>Those flags also switch off the bounds checks of vectors, so a wrong index would damage the
  * heap. An index of a vector must follow from the sizes of the layers alone, or pass through a

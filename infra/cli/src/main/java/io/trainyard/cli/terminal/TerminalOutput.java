@@ -4,7 +4,6 @@ import io.trainyard.cli.text.LineWrapper;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Json;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -138,6 +137,6 @@ public record TerminalOutput(
         return value.contains("UTF-8") || value.contains("UTF8");
       }
     }
-    return Charset.defaultCharset().equals(StandardCharsets.UTF_8);
+    return StandardCharsets.UTF_8.name().equals(System.getProperty("native.encoding"));
   }
 }

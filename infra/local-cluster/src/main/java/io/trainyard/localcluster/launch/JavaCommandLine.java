@@ -19,7 +19,9 @@ final class JavaCommandLine {
 
   /** For the Java of this process. */
   static JavaCommandLine of(Path scratch, Path crashLogs) {
-    return new JavaCommandLine(CurrentJava.path(), scratch, crashLogs).add(CurrentJava.FLAGS);
+    return new JavaCommandLine(CurrentJava.path(), scratch, crashLogs)
+        .add(CurrentJava.FLAGS)
+        .add("-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8");
   }
 
   JavaCommandLine(Path java, Path scratch, Path crashLogs) {

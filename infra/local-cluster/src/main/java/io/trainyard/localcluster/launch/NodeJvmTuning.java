@@ -144,7 +144,8 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
     // On the first Xeons with AVX-512, the JVM would use vectors of half the width.
     Stream<String> ofProcessor =
         Stream.of("-XX:UseAVX=3").filter(flag -> cpuFlags.containsAll(SKYLAKE_X));
-    // With ARM's SVE, Java 17 compiles no comparisons and blends of vectors. With NEON, it does.
+    // With ARM's SVE, Java 17 compiled no comparisons and blends of vectors. With NEON, it did.
+    // Java 25 was not measured.
     Stream<String> ofArm = Stream.of("-XX:UseSVE=0").filter(flag -> cpuFlags.contains("sve"));
     return Stream.of(Stream.of(ofRole), common, ofProcessor, ofArm)
         .flatMap(flags -> flags)

@@ -120,6 +120,15 @@ class FileFormatsTest {
   }
 
   @Test
+  void readsAWorkbookWithManyEscapedCharacters() throws IOException {
+    Map<String, String> parts = workbook(sheet());
+    String more = "<si><t>&lt;br /&gt;</t></si>".repeat(60_000) + "</sst>";
+    parts.replaceAll((_, strings) -> strings.replace("</sst>", more));
+
+    assertRead(tables.file("book.xlsx", zip(parts)));
+  }
+
+  @Test
   void readsPercentagesAndRepeatedRowsOfASpreadsheetLikeTheirCsvFile() throws IOException {
     StringBuilder rows = new StringBuilder();
     StringBuilder csv = new StringBuilder("share,kind\n");

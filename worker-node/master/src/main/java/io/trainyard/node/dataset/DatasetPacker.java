@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.Feature;
@@ -16,6 +17,8 @@ import io.trainyard.node.dataset.stored.ItemMetadata;
 import io.trainyard.node.dataset.stored.NewDatasetItems;
 import io.trainyard.store.blob.BlobRecord;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -35,13 +38,23 @@ public final class DatasetPacker {
     this.store = store;
   }
 
-  public record PackedDataset(DatasetManifest manifest, List<BlobRecord> blobs) {
+  public record PackedDataset(DatasetManifest manifest, String json, List<BlobRecord> blobs) {
     public PackedDataset {
       blobs = List.copyOf(blobs);
     }
 
+    public static PackedDataset of(DatasetManifest manifest, List<BlobRecord> blobs) {
+      return new PackedDataset(
+          manifest, new String(Json.bytes(manifest), StandardCharsets.UTF_8), blobs);
+    }
+
+    /** The manifest as it is stored. Its hash is the id of the dataset. */
+    ByteBuffer manifestBytes() {
+      return ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8));
+    }
+
     PackedDataset by(@Nullable String person) {
-      return new PackedDataset(manifest.by(person), blobs);
+      return PackedDataset.of(manifest.by(person), blobs);
     }
 
     long rawBytes() {
@@ -91,7 +104,7 @@ public final class DatasetPacker {
       StoredGroups groups = ItemMetadata.storeGroups(input, writer::add);
       StoredOrigins origins = ItemMetadata.storeOrigins(input, writer::add);
       List<BlobRecord> records = writer.awaitAll();
-      return new PackedDataset(manifest(input, packer.splits(records), groups, origins), records);
+      return PackedDataset.of(manifest(input, packer.splits(records), groups, origins), records);
     }
   }
 
@@ -105,7 +118,7 @@ public final class DatasetPacker {
         writer.add(dataset.chunks().apply(chunk));
         progress.stored(writer.count(), chunks.size());
       }
-      return new PackedDataset(dataset.manifest(), writer.awaitAll());
+      return new PackedDataset(dataset.manifest(), dataset.json(), writer.awaitAll());
     }
   }
 
@@ -116,7 +129,7 @@ public final class DatasetPacker {
             .map(split -> new DatasetSplit(input.indices(split).count(), List.of()))
             .toList();
     try {
-      return new PackedDataset(
+      return PackedDataset.of(
           manifest(input, splits, ItemMetadata.storeGroups(input, blob -> {}), null), List.of());
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be read.", e);

@@ -1,6 +1,5 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
@@ -24,7 +23,6 @@ import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.table.DatasetTable;
 import io.trainyard.store.table.DatasetTable.DatasetRow;
-import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
@@ -107,12 +105,11 @@ public final class DatasetPublisher {
   }
 
   private static String idOf(PackedDataset packed) {
-    return Checksums.sha256(ByteBuffer.wrap(Json.bytes(packed.manifest())));
+    return Checksums.sha256(packed.manifestBytes());
   }
 
   private BlobRecord putManifest(String name, PackedDataset packed) {
-    return blobs.put(
-        BlobKind.MANIFEST, ByteBuffer.wrap(Json.bytes(packed.manifest())), Map.of("name", name));
+    return blobs.put(BlobKind.MANIFEST, packed.manifestBytes(), Map.of("name", name));
   }
 
   private DatasetView putNew(

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * chunks, and so its id. Used by one thread.
  *
  * @param name its name in the other cluster
+ * @param json the manifest as it was stored. Another Java can write the same numbers with other
+ *     digits, which would change the id
  * @param chunks reads a chunk by its id, and checks that the id is its hash
  */
 public record ImportableDataset(
@@ -46,6 +49,7 @@ public record ImportableDataset(
     String name,
     DatasetDetails details,
     DatasetManifest manifest,
+    String json,
     IOFunction<String, byte[]> chunks) {
   private static final int MAX_WARNINGS = 20;
   private static final int MAX_WARNING_LENGTH = 5000;
@@ -81,7 +85,8 @@ public record ImportableDataset(
           .ifPresent(field -> {
             throw invalid("it has no " + field, null);
           });
-      String id = Checksums.sha256(ByteBuffer.wrap(Json.bytes(read)));
+      String json = new String(manifest, StandardCharsets.UTF_8);
+      String id = Checksums.sha256(ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8)));
       require(id.equals(expectedId), "the hash of its manifest is not its id");
       checkManifest(read);
       long[] classItems = new long[read.classes()];
@@ -99,7 +104,7 @@ public record ImportableDataset(
                   .toList(),
               Arrays.stream(classItems).boxed().toList(),
               null);
-      return new ImportableDataset(id, DatasetName.validate(name), details, read, chunks);
+      return new ImportableDataset(id, DatasetName.validate(name), details, read, json, chunks);
     } catch (com.fasterxml.jackson.core.JacksonException e) {
       throw invalid("its manifest cannot be read", e);
     } catch (CorruptChunkException | IllegalArgumentException | ArithmeticException e) {

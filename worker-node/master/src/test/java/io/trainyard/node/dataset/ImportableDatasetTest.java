@@ -9,10 +9,12 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.node.dataset.stored.DatasetDetails;
 import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -95,6 +97,22 @@ class ImportableDatasetTest {
           reads++;
           return new byte[chunkBytes];
         });
+  }
+
+  @Test
+  void keepsTheIdOfAManifestWhoseNumbersAnOlderJavaHasWritten() throws IOException {
+    String today = checkFloats(1, PRICE).json();
+    String older = today.replace("1000000.0", "2.82879384806159008E17");
+    byte[] json = older.getBytes(StandardCharsets.UTF_8);
+    String id = Checksums.sha256(ByteBuffer.wrap(json));
+    DatasetDetails details = new DatasetDetails("upload", List.of(), List.of(), null);
+
+    ImportableDataset read =
+        ImportableDataset.verify(id, "set", details, json, _ -> new byte[998 + Double.BYTES]);
+
+    assertThat(Json.bytes(read.manifest())).isNotEqualTo(json);
+    assertThat(read.id()).isEqualTo(id);
+    assertThat(read.json()).isEqualTo(older);
   }
 
   @Test

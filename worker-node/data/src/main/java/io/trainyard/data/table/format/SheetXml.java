@@ -29,6 +29,9 @@ record SheetXml(String name, InputStream in, XMLStreamReader reader) implements 
   static {
     FACTORY.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     FACTORY.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    // Each &amp; or &lt; counts towards these limits, which are 100,000 by default.
+    FACTORY.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
+    FACTORY.setProperty("jdk.xml.totalEntitySizeLimit", 0);
   }
 
   static SheetXml open(String name, ZipFile zip, String part) throws IOException {

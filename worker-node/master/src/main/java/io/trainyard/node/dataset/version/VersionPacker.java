@@ -71,7 +71,7 @@ record VersionPacker(
     StoredVersion version = version(info, turns);
     List<BlobRecord> records = writer.awaitAll();
     List<DatasetSplit> splits = packer.splits(records);
-    return new PackedDataset(
+    return PackedDataset.of(
         new DatasetManifest(
             before.kind(),
             before.itemShape(),

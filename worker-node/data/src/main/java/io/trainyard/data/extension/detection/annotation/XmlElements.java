@@ -32,6 +32,9 @@ final class XmlElements {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    // Each &amp; or &lt; counts towards these limits, which are 100,000 by default.
+    factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
+    factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
     factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
     // With a stream, the parser would fail at a path in the code page of Windows, and print that.
     try {
