@@ -4,6 +4,8 @@ Nothing is stored on the model, so it can be pickled, copied and scripted while 
 the hooks on modules and optimizers are PyTorch's global ones, and those on tensors are not copied.
 """
 
+from __future__ import annotations
+
 import json
 import logging
 import math

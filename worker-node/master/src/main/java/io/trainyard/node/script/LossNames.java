@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises the losses among the metrics of a script, unless its settings name them.
- * docs/reference/scripts.md gives examples.
+ * docs/reference/script-findings.md gives examples.
  */
 public record LossNames(@Nullable String training, @Nullable String validation) {
   private static final String TRAINING_KEY = "trainyard.loss";
   private static final String VALIDATION_KEY = "trainyard.validation_loss";
+
+  /** What Trainyard measures by itself yields to what the script logs. */
+  private static final String AUTOMATIC = "auto/";
+
+  private static final String AUTOMATIC_LOSS = AUTOMATIC + "loss";
 
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
@@ -54,6 +59,7 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
     }
     List<String> losses =
         names.stream()
+            .filter(name -> !isAutomatic(name))
             .filter(name ->
                 words(name).contains("loss") && words(name).stream().noneMatch(NO_LOSS::contains))
             .filter(
@@ -71,7 +77,17 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
         .filter(best ->
             partOf(best).isEmpty()
                 || losses.stream().map(LossNames::partOf).distinct().count() == 1)
-        .orElse(null);
+        .orElse(!heldOut && hasOneAutomaticLoss(names) ? AUTOMATIC_LOSS : null);
+  }
+
+  /** A second optimizer shows only after the first one's loss has been logged as the whole. */
+  private static boolean hasOneAutomaticLoss(Collection<String> names) {
+    return names.contains(AUTOMATIC_LOSS)
+        && names.stream().noneMatch(name -> name.startsWith(AUTOMATIC_LOSS + "/"));
+  }
+
+  public static boolean isAutomatic(String name) {
+    return name.startsWith(AUTOMATIC);
   }
 
   private static List<String> partOf(String name) {

@@ -16,6 +16,7 @@ import io.trainyard.node.script.diagnosis.ScriptDiagnosis;
 import io.trainyard.node.script.diagnosis.ScriptEvidence;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,7 @@ final class ScriptProgress {
     Map<String, Double> latest = new LinkedHashMap<>();
     Stream.concat(
             Stream.of(losses.training(), losses.validation()).filter(Objects::nonNull),
-            series.names().stream())
+            series.names().stream().sorted(Comparator.comparing(LossNames::isAutomatic)))
         .forEach(name -> latest.putIfAbsent(name, series.last(name)));
     return new ScriptSummary(series.step(), latest, losses.training(), findings);
   }

@@ -23,6 +23,11 @@ class LossNamesTest {
     "loss_scale best_val_loss loss_weight,,",
     "lossless glossary interval_loss_x d_loss,,",
     "d_loss g_loss,,",
+    "auto/loss auto/lr val_loss, auto/loss, val_loss",
+    "auto/loss train/mse_loss, train/mse_loss,",
+    "auto/loss box_loss cls_loss, auto/loss,",
+    "auto/loss/Generator,,",
+    "auto/loss auto/loss/Generator auto/loss/Discriminator,,",
     "mse error,,"
   })
   void recognisesTheLosses(String names, @Nullable String training, @Nullable String validation) {
