@@ -37,7 +37,7 @@ record ReportedScript(ScriptsClient scripts, String id) {
     scripts.report(
         id,
         new ScriptReport(
-            List.of(new ScriptBatch(1, points, output, Map.of("lr", rate), null, null, null)),
+            List.of(new ScriptBatch(1, points, output, Map.of("lr", rate), null, null, null, List.of())),
             null));
   }
 

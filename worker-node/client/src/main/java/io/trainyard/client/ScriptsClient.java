@@ -7,9 +7,11 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptMediaList;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
@@ -44,6 +46,17 @@ public final class ScriptsClient {
 
   public RunView end(String runId, ScriptEnd end) {
     return calls.json(Call.of(Route.SCRIPT_END, runId).json(end).asRepeatable(), RunView.class);
+  }
+
+  /** Lists the pictures, texts and histograms of a run. */
+  public RunMedia media(String runId) {
+    return calls.json(Call.of(Route.RUN_MEDIA, runId), RunMedia.class);
+  }
+
+  /** Returns no items if the run has none of this name and step. */
+  public ScriptMediaList media(String runId, String name, long step) {
+    Call call = Call.of(Route.RUN_MEDIA_STEP, runId).query("name", name).query("step", step);
+    return calls.json(call, ScriptMediaList.class);
   }
 
   public ScriptFile storeFile(String runId, String name, Path file, TransferProgress progress) {

@@ -79,6 +79,8 @@ public enum Route {
   SCRIPT_BATCHES("POST", "/api/v1/runs/{run}/batches", OWNER, MASTER),
   SCRIPT_END("POST", "/api/v1/runs/{run}/end", OWNER, MASTER),
   RUN_SERIES("GET", "/api/v1/runs/{run}/series", VIEWER, MASTER),
+  RUN_MEDIA("GET", "/api/v1/runs/{run}/media", VIEWER, MASTER),
+  RUN_MEDIA_STEP("GET", "/api/v1/runs/{run}/media/step", VIEWER, MASTER),
   SCRIPT_FILE("GET", "/api/v1/runs/{run}/file", VIEWER, MASTER),
   SCRIPT_FILE_STORE("PUT", "/api/v1/runs/{run}/file", OWNER, MASTER, storing()),
   SEARCHES("GET", "/api/v1/searches", VIEWER, MASTER),

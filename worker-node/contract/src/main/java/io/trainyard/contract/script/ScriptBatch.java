@@ -21,10 +21,12 @@ public record ScriptBatch(
     @Nullable Map<String, String> config,
     @Nullable NetworkSample network,
     @Nullable ScriptProbe probe,
-    @Nullable WorkerLoad load) {
+    @Nullable WorkerLoad load,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScriptMedia> media) {
   public ScriptBatch {
     ScriptLimits.require(sequence >= 1, "sequence", "Batches are numbered from 1.");
     points = points == null ? List.of() : List.copyOf(points);
     config = config == null ? null : Map.copyOf(config);
+    media = media == null ? List.of() : List.copyOf(media);
   }
 }

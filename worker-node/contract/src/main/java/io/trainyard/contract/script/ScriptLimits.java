@@ -21,6 +21,26 @@ public final class ScriptLimits {
   /** Beyond this, a run's batches wait at their sender. */
   public static final int MAX_VALUES_PER_SECOND = 20_000;
 
+  public static final int MAX_PICTURE_BYTES = 250_000;
+
+  /** The most pixels in the width and in the height. */
+  public static final int MAX_PICTURE_SIDE = 2_048;
+
+  /** For all frames of a GIF together. */
+  public static final int MAX_ANIMATION_PIXELS = 16_000_000;
+
+  public static final int MAX_TEXT_LENGTH = 20_000;
+  public static final int MAX_CAPTION_LENGTH = 500;
+  public static final int MAX_HISTOGRAM_BINS = 512;
+
+  /** For the media of one name and step, which are read together. */
+  public static final int MAX_MEDIA_PER_STEP = 64;
+
+  /** For all pictures, texts and histograms of a run. */
+  public static final int MAX_MEDIA = 100_000;
+
+  public static final long MAX_MEDIA_BYTES = 500_000_000L;
+
   public static final int MAX_LINE_LENGTH = 4_000;
   public static final int MAX_FILES = 200;
   public static final long MAX_FILE_BYTES = 2_000_000_000L;
@@ -52,6 +72,12 @@ public final class ScriptLimits {
     return !name.isBlank()
         && name.length() <= MAX_NAME_LENGTH
         && name.codePoints().allMatch(Words::isPrintable);
+  }
+
+  /** Says that something is left out because it fails {@link #isName}. */
+  public static String nameNotice(String what, String name) {
+    return "The %s \"%s\" is left out: a name must have 1 to %d printable characters."
+        .formatted(what, Words.printable(name), MAX_NAME_LENGTH);
   }
 
   /** Cuts a text to at most so many characters, the last of which is then "…". */

@@ -1,6 +1,5 @@
 package io.trainyard.node.script;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptPoint;
@@ -66,8 +65,7 @@ final class BatchFilter {
     notice(
         ScriptLimits.isName(name)
             ? "A run can have %d %ss, so further ones are left out.".formatted(most, what)
-            : "The %s \"%s\" is left out: a name must have 1 to %d printable characters."
-                .formatted(what, Words.printable(name), ScriptLimits.MAX_NAME_LENGTH));
+            : ScriptLimits.nameNotice(what, name));
     return false;
   }
 

@@ -65,7 +65,8 @@ class ScriptTrackerTest {
         null,
         null,
         null,
-        null);
+        null,
+        List.of());
   }
 
   private void assertStored(Long... sequences) {
@@ -197,14 +198,15 @@ class ScriptTrackerTest {
         null,
         new NetworkSample(sequence, List.of(layer)),
         new ScriptProbe(null, null, 0.1, step),
-        null);
+        null,
+        List.of());
   }
 
   @Test
   void aLaterSettingNamesTheLoss() {
     send(
         master,
-        new ScriptBatch(1, List.of(), null, Map.of("trainyard.loss", "mse"), null, null, null));
+        new ScriptBatch(1, List.of(), null, Map.of("trainyard.loss", "mse"), null, null, null, List.of()));
 
     send(master, batch(2, 1, Map.of("loss", 1.0, "mse", 7.0)));
 
@@ -224,7 +226,7 @@ class ScriptTrackerTest {
 
   @Test
   void aSecretSettingIsMasked() {
-    send(master, new ScriptBatch(1, List.of(), null, Map.of("hub.token", "x"), null, null, null));
+    send(master, new ScriptBatch(1, List.of(), null, Map.of("hub.token", "x"), null, null, null, List.of()));
 
     assertThat(Objects.requireNonNull(run().script()).config()).containsEntry("hub.token", "***");
   }

@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptMedia;
 import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptProbe;
@@ -42,6 +43,7 @@ final class BatchCutter {
 
   private final Set<Integer> errors = new HashSet<>();
   private final List<ScriptPoint> points = new ArrayList<>();
+  private final List<ScriptMedia> media = new ArrayList<>();
   private final List<String> lines = new ArrayList<>();
   private final Map<String, String> config = new HashMap<>();
   private final Deque<Line> flood = new ArrayDeque<>();
@@ -86,7 +88,7 @@ final class BatchCutter {
 
   private void addLine(Line line) {
     String text =
-        Words.safe(ScriptLimits.shortened(hidden(line.text()), ScriptLimits.MAX_LINE_LENGTH));
+        Words.safe(hidden(line.text(), ScriptLimits.MAX_LINE_LENGTH));
     makeRoom(List.of(text, lines.size()));
     if (line.error()) {
       errors.add(lines.size());
@@ -99,14 +101,55 @@ final class BatchCutter {
     points.add(point);
   }
 
+  /** Masks secrets, and makes the item fit the limits. A large picture takes a while. */
+  void add(ScriptMedia item) {
+    if (!ScriptLimits.isName(item.name())) {
+      notices.accept(ScriptLimits.nameNotice("picture, text or histogram", item.name()));
+      return;
+    }
+    switch (item) {
+      case ScriptMedia.Picture picture -> addFitted(picture);
+      case ScriptMedia.Text(String name, long step, long at, String text) ->
+          keep(new ScriptMedia.Text(name, step, at, hidden(text, ScriptLimits.MAX_TEXT_LENGTH)));
+      case ScriptMedia.Histogram histogram -> keep(histogram.merged());
+    }
+  }
+
+  private void addFitted(ScriptMedia.Picture picture) {
+    String caption =
+        picture.caption() == null
+            ? null
+            : hidden(picture.caption(), ScriptLimits.MAX_CAPTION_LENGTH);
+    Pictures.fitted(picture.data())
+        .ifPresentOrElse(
+            data ->
+                keep(
+                    new ScriptMedia.Picture(
+                        picture.name(), picture.step(), picture.at(), data, caption)),
+            () ->
+                notices.accept(
+                    "A picture of \"%s\" is left out: it must be an intact PNG, JPEG or GIF file of at most 100 megapixels."
+                        .formatted(picture.name())));
+  }
+
+  private synchronized void keep(ScriptMedia item) {
+    makeRoom(item);
+    media.add(item);
+  }
+
   synchronized void set(String name, String value) {
-    String text = ScriptLimits.shortened(hidden(value), ScriptLimits.MAX_SETTING_LENGTH);
+    String text = hidden(value, ScriptLimits.MAX_SETTING_LENGTH);
     makeRoom(List.of(name, text));
     config.put(name, text);
   }
 
   /** Takes a batch of {@code trainyard.init}. Its probe stays together with its points. */
-  synchronized void add(ScriptBatch batch) {
+  void add(ScriptBatch batch) {
+    batch.media().forEach(this::add);
+    addExceptMedia(batch);
+  }
+
+  private synchronized void addExceptMedia(ScriptBatch batch) {
     Objects.requireNonNullElse(batch.config(), Map.<String, String>of()).forEach(this::set);
     if (batch.output() != null) {
       batch.output().lines().forEach(this::print);
@@ -160,6 +203,10 @@ final class BatchCutter {
     return secrets.apply(text.replace(secret, Secrets.MASK));
   }
 
+  private String hidden(String text, int most) {
+    return ScriptLimits.shortened(hidden(text), most);
+  }
+
   private void makeRoom(Object part) {
     int size = Json.bytes(part).length + 1;
     if (bytes + size > ScriptLimits.MAX_BATCH_BYTES - 1_000) {
@@ -184,9 +231,10 @@ final class BatchCutter {
                 errors.isEmpty() ? null : Set.copyOf(errors));
     ScriptBatch batch =
         new ScriptBatch(
-            ++sequence, points, output, config.isEmpty() ? null : config, network, probe, load);
+            ++sequence, points, output, config.isEmpty() ? null : config, network, probe, load, media);
     nextLine += lines.size();
     points.clear();
+    media.clear();
     lines.clear();
     errors.clear();
     config.clear();

@@ -42,6 +42,25 @@ routes:
     description: Send it after the last batch. A run that has ended keeps its state.
     errors: [ILLEGAL_TRANSITION, OUTCOME_UNKNOWN]
 
+  RUN_MEDIA:
+    summary: List the pictures, texts and histograms of a script
+    description: Lists each name with its kind and its steps, without the content.
+    errors: [ILLEGAL_TRANSITION, KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
+
+  RUN_MEDIA_STEP:
+    summary: Read the pictures, texts or histograms of one step
+    description: >-
+      Answers with all that the script has logged under this name at this step, which may be
+      nothing. The `data` of a picture is a PNG, JPEG or GIF file in base64.
+    query:
+      - name: name
+        description: A name from the run's list of media. Required.
+        schema: {type: string}
+      - name: step
+        description: One of the steps of that name. Required.
+        schema: {type: integer, minimum: 0}
+    errors: [ILLEGAL_TRANSITION, KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE]
+
   SCRIPT_FILE:
     summary: Download a file of a script
     description: Downloads one of the files that the run lists in `script.files`.
