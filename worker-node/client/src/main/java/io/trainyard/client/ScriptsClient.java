@@ -15,6 +15,7 @@ import io.trainyard.contract.script.ScriptMediaList;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptTraining;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -42,6 +43,12 @@ public final class ScriptsClient {
   public ScriptReceipt report(String runId, ScriptReport report) {
     return calls.json(
         Call.of(Route.SCRIPT_BATCHES, runId).json(report).asRepeatable(), ScriptReceipt.class);
+  }
+
+  /** Returns the run of a training of the command whose own run this is. It begins if necessary. */
+  public RunView training(String runId, ScriptTraining training) {
+    return calls.json(
+        Call.of(Route.SCRIPT_TRAINING, runId).json(training).asRepeatable(), RunView.class);
   }
 
   public RunView end(String runId, ScriptEnd end) {

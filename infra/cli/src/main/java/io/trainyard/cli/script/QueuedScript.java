@@ -128,7 +128,7 @@ public record QueuedScript(
       } else if (event instanceof StreamEvent.Point point
           && point.metric() instanceof Metric.Iteration batch
           && batch.findings() != null) {
-        script.messages().warn(batch.findings());
+        script.messages().warn("Warning", batch.findings());
       } else if (event instanceof StreamEvent.Gap || event instanceof StreamEvent.Reset) {
         script.messages().say("Some lines may be missing here; `trainyard logs` has them.");
       } else if (lost

@@ -42,10 +42,10 @@ final class ScriptMessages {
   }
 
   /** Says each kind of finding once. */
-  void warn(List<Finding> findings) {
+  void warn(String heading, List<Finding> findings) {
     findings.stream()
         .filter(finding -> shown.add(finding.code()))
-        .forEach(finding -> say("Warning: " + finding.text()));
+        .forEach(finding -> say(heading + ": " + finding.text()));
   }
 
   void ended(@Nullable String runId, RunState state, @Nullable String reason) {

@@ -4,11 +4,12 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.system.script.ScriptSink;
 import io.trainyard.system.thread.DaemonThreads;
@@ -39,6 +40,10 @@ final class ScriptRun implements ScriptSink {
   private volatile Saved saved;
   private @Nullable TrainyardClient client;
   private volatile long answeredAt;
+  private volatile boolean several;
+
+  /** Null for a further run. */
+  private volatile @Nullable String name = "the first run";
 
   private ScriptRun(Supplier<TrainyardClient> clients, Saved saved, ScriptMessages messages) {
     this.clients = clients;
@@ -96,7 +101,9 @@ final class ScriptRun implements ScriptSink {
   private synchronized String begun() {
     String id = saved.runId();
     if (id == null) {
-      id = client().scripts().begin(saved.request(), saved.key()).runId();
+      Named run = Named.of(client().scripts().begin(saved.request(), saved.key()));
+      id = run.id();
+      name = run.name();
       saved = new Saved(saved.request(), saved.key(), id);
       messages.say("This is run " + id + ".");
     }
@@ -107,7 +114,7 @@ final class ScriptRun implements ScriptSink {
   public ScriptReceipt report(ScriptReport report) {
     ScriptReceipt receipt = client().scripts().report(begun(), report);
     answeredAt = System.nanoTime();
-    messages.warn(receipt.findings());
+    warn(receipt.findings());
     return receipt;
   }
 
@@ -116,13 +123,27 @@ final class ScriptRun implements ScriptSink {
     var _ = client().scripts().storeFile(begun(), name, content, TransferProgress.NONE);
   }
 
-  /** What the user has given on the command line stays. */
+  /** Among several runs, a finding must say to which it belongs. */
   @Override
-  public void annotate(@Nullable String name, List<String> tags) {
-    String newName = saved.request().name() == null ? name : null;
-    List<String> newTags = saved.request().tags() == null && !tags.isEmpty() ? tags : null;
-    if (newName != null || newTags != null) {
-      var _ = client().runs().annotate(begun(), new AnnotateRequest(newName, newTags, null, null));
+  public Named label(ScriptTraining training) {
+    Named run = Named.of(client().scripts().training(begun(), training));
+    several = several || training.number() > 1;
+    name = training.number() == 1 ? run.name() : name;
+    return run;
+  }
+
+  @Override
+  public ScriptSink forRun(String runId) {
+    var run = new ScriptRun(this::client, new Saved(saved.request(), saved.key(), runId), messages);
+    run.name = null;
+    return run;
+  }
+
+  /** The host prints the findings of further runs. */
+  private void warn(List<Finding> findings) {
+    String own = name;
+    if (own != null) {
+      messages.warn(several ? "Warning for " + own : "Warning", findings);
     }
   }
 
@@ -134,6 +155,6 @@ final class ScriptRun implements ScriptSink {
   @Override
   public void end(ScriptEnd end) {
     ScriptView script = client().scripts().end(begun(), end).script();
-    messages.warn(script == null ? List.of() : script.summary().findings());
+    warn(script == null ? List.of() : script.summary().findings());
   }
 }

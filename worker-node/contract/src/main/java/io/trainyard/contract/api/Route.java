@@ -77,6 +77,7 @@ public enum Route {
   SCRIPT_ARCHIVE_STORE("POST", "/api/v1/scripts/archives", MEMBER, MASTER, storing()),
   SCRIPT_ARCHIVE("GET", "/api/v1/scripts/archives/{archive}", MEMBER, MASTER),
   SCRIPT_BATCHES("POST", "/api/v1/runs/{run}/batches", OWNER, MASTER),
+  SCRIPT_TRAINING("POST", "/api/v1/runs/{run}/trainings", OWNER, MASTER, storing()),
   SCRIPT_END("POST", "/api/v1/runs/{run}/end", OWNER, MASTER),
   RUN_SERIES("GET", "/api/v1/runs/{run}/series", VIEWER, MASTER),
   RUN_MEDIA("GET", "/api/v1/runs/{run}/media", VIEWER, MASTER),

@@ -66,6 +66,7 @@ import io.trainyard.contract.script.ScriptMediaList;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
@@ -94,6 +95,7 @@ public final class RouteBodies {
       case SEND_TASK, TASK_CHECK, NETWORK_PREVIEW -> Optional.of(TaskRequest.class);
       case SCRIPT_BEGIN -> Optional.of(ScriptRequest.class);
       case SCRIPT_BATCHES -> Optional.of(ScriptReport.class);
+      case SCRIPT_TRAINING -> Optional.of(ScriptTraining.class);
       case SCRIPT_END -> Optional.of(ScriptEnd.class);
       case WORKER_EXITED -> Optional.of(WorkerExit.class);
       case RUN_ANNOTATE -> Optional.of(AnnotateRequest.class);
@@ -155,7 +157,7 @@ public final class RouteBodies {
           RUN_CONTINUE,
           RUN_CLONE ->
           Optional.of(RunView.class);
-      case SCRIPT_BEGIN, SCRIPT_END -> Optional.of(RunView.class);
+      case SCRIPT_BEGIN, SCRIPT_TRAINING, SCRIPT_END -> Optional.of(RunView.class);
       case SCRIPT_ARCHIVE, SCRIPT_ARCHIVE_STORE -> Optional.of(ScriptArchive.class);
       case SCRIPT_BATCHES -> Optional.of(ScriptReceipt.class);
       case RUN_SERIES -> Optional.of(RunSeries.class);

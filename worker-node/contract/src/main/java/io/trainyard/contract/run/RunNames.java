@@ -37,6 +37,12 @@ public final class RunNames {
     return OF_SEARCH.matcher(name).matches();
   }
 
+  /** Returns whether {@link #next} may have made this name for the run of a script. */
+  public static boolean isOfScript(String name) {
+    Matcher numbered = NUMBERED.matcher(name);
+    return numbered.matches() && numbered.group(1).endsWith("-" + ScriptRunSpec.KIND);
+  }
+
   /**
    * The next name for a dataset and a {@link #kind} of model.
    *

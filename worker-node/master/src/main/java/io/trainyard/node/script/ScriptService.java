@@ -15,6 +15,7 @@ import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.lookup.RunErrors;
 import io.trainyard.node.master.SubmissionService;
@@ -56,6 +57,28 @@ public record ScriptService(
       tracker.append(telemetry.start(run.id()));
     }
     return runs.find(run.id());
+  }
+
+  @Override
+  public RunView training(String runId, ScriptTraining training) {
+    // The runs of a command report at the same time, and each changes the tags of the first.
+    synchronized (tracker.inbox(started(runId))) {
+      Run first = started(runId);
+      GroupLabels labels = new GroupLabels(first);
+      Run run = first;
+      if (training.number() > 1) {
+        String person = first.spec().submittedBy();
+        run = script(begin(labels.furtherRun(), person, labels.key(training.number())).runId());
+        labels
+            .changes(first, new ScriptTraining(1, null, null), true)
+            .ifPresent(change -> runs.annotate(runId, change));
+      }
+      String id = run.id();
+      return labels
+          .changes(run, training, false)
+          .map(change -> runs.annotate(id, change))
+          .orElseGet(() -> runs.find(id));
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.team.Person;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +31,9 @@ public interface Scripts {
   ScriptArchive archive(String id, @Nullable String person);
 
   ScriptReceipt report(String runId, ScriptReport report);
+
+  /** Returns the run of a training of the command whose own run this is. It begins if necessary. */
+  RunView training(String runId, ScriptTraining training);
 
   RunView end(String runId, ScriptEnd end);
 

@@ -2,6 +2,7 @@ package io.trainyard.node.team;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Rights;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,17 @@ public record Caller(Person person, boolean lends, @Nullable String computer) {
             .map(Attempt::owner)
             .filter(owner -> JoinedWorkers.include(owner.workerId(), computer))
             .isPresent();
+  }
+
+  /** Whether it runs the queued script of which this run is a further training. */
+  boolean runsGroupOf(Run run, Function<String, Optional<Run>> runs) {
+    // Unlike the current tags, those of the submission cannot be changed.
+    return run.isTracked()
+        && run.spec().tags().stream()
+            .limit(1)
+            .filter(tag -> tag.startsWith(ScriptTraining.GROUP))
+            .flatMap(tag -> runs.apply(tag.substring(ScriptTraining.GROUP.length())).stream())
+            .anyMatch(first -> runs(first) && first.person().equals(run.person()));
   }
 
   public String name() {

@@ -12,6 +12,7 @@ import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.contract.token.TokenView;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.Uploads;
 import io.trainyard.node.team.References.Thing;
@@ -28,7 +29,7 @@ import java.util.regex.Matcher;
 public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploads) {
   /** All that a computer may do with the script of another person, which it runs. */
   private static final Set<Route> OF_RUNNING_COMPUTER =
-      Set.of(Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_END);
+      Set.of(Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_END, Route.SCRIPT_TRAINING);
 
   public People people() {
     return storage.people();
@@ -96,10 +97,13 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
   }
 
   private Optional<Run> hostedRun(Route route, Caller caller, Map<String, String> path) {
+    RunRegistry registry = storage.registry().get();
     return Optional.ofNullable(path.get("run"))
         .filter(id -> OF_RUNNING_COMPUTER.contains(route))
-        .flatMap(storage.registry().get()::find)
-        .filter(caller::runs);
+        .flatMap(registry::find)
+        .filter(run ->
+            caller.runs(run)
+                || (route != Route.SCRIPT_TRAINING && caller.runsGroupOf(run, registry::find)));
   }
 
   private static Optional<Thing> resolve(Map<String, String> path, References references) {

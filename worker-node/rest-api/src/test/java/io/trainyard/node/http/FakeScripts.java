@@ -8,6 +8,7 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.service.Scripts;
 import java.io.IOException;
@@ -24,6 +25,11 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   @Override
   public ScriptReceipt report(String runId, ScriptReport report) {
     return backend.answer("report " + runId, Route.SCRIPT_BATCHES, ScriptReceipt.class);
+  }
+
+  @Override
+  public RunView training(String runId, ScriptTraining training) {
+    return backend.answer("training " + runId, Route.SCRIPT_TRAINING, RunView.class);
   }
 
   @Override

@@ -12,18 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns MLflow's metrics into points. Its clients do not tell their rank, so each metric belongs to
- * the first of MLflow's runs that logs it, and the copies of other ranks are left out. Without a
- * launcher of ranks, a run that comes after the owner's end takes over. Not thread-safe.
+ * Turns MLflow's metrics into points. Its clients do not tell their rank, so where ranks share a
+ * run, each metric belongs to the first that logs it, and copies are left out. Not thread-safe.
  */
 final class MlflowMetrics {
-  private static final Pattern LAUNCHER =
-      Pattern.compile("\\b(torchrun|torch\\.distributed|accelerate|deepspeed|mpirun)\\b(?![_/-])");
-
   /** One value, in MLflow's fields. */
   record Value(String key, double value, long timestamp, long step) {}
 
@@ -31,17 +26,16 @@ final class MlflowMetrics {
 
   private final Map<String, Curve> curves = new LinkedHashMap<>();
   private final Map<String, String> ended = new HashMap<>();
-  private final Set<String> copies = new HashSet<>();
 
   /** Ranks can also share one run, which each of them then resumes. */
   private final Set<String> resumed = new HashSet<>();
 
-  private final ScriptInput input;
+  private final RelayedRun target;
   private final boolean ranks;
 
-  MlflowMetrics(ScriptInput input, List<String> command) {
-    this.input = input;
-    this.ranks = LAUNCHER.matcher(String.join(" ", command)).find();
+  MlflowMetrics(RelayedRun target, boolean ranks) {
+    this.target = target;
+    this.ranks = ranks;
   }
 
   void log(String run, Iterable<JsonNode> metrics) {
@@ -50,20 +44,16 @@ final class MlflowMetrics {
     for (Value value : values) {
       Curve curve = curves.get(value.key());
       if (curve != null && isCopy(run, value, curve)) {
-        copies.add(run);
-        input
-            .notices()
-            .accept("Several processes or MLflow runs log the same metric, so the first counts.");
+        target.sender().notice("Several ranks log the same metric, so the first counts.");
       } else {
-        add(run, value, curve != null && curve.owner().equals(run) ? curve : null);
+        add(run, value, curve);
       }
     }
   }
 
   private boolean isCopy(String run, Value value, Curve curve) {
-    return curve.owner().equals(run)
-        ? ranks && resumed.contains(run) && value.step() <= curve.last().step()
-        : ranks || copies.contains(run) || !ended.containsKey(curve.owner());
+    return !curve.owner().equals(run)
+        || (ranks && resumed.contains(run) && value.step() <= curve.last().step());
   }
 
   /** MLflow sends 0 for a missing step, which would put a whole curve on one spot. */
@@ -74,7 +64,7 @@ final class MlflowMetrics {
       Value value = new Value(given.key(), given.value(), given.timestamp(), step);
       curves.put(given.key(), new Curve(run, value, counted));
     }
-    input
+    target
         .batches()
         .add(new ScriptPoint(step, given.timestamp(), Map.of(given.key(), given.value())));
   }

@@ -30,6 +30,15 @@ record RunLabels(@Nullable String name, List<String> tags) {
     return new RunLabels(name, Stream.concat(tags.stream(), Stream.of(tag)).distinct().toList());
   }
 
+  /** Leaves out the tags that do not fit. */
+  RunLabels withAll(List<String> given) {
+    RunLabels labels = this;
+    for (String tag : given) {
+      labels = labels.hasRoomFor(tag) ? labels.with(tag) : labels;
+    }
+    return labels;
+  }
+
   RunLabels without(String key) {
     return new RunLabels(name, tags.stream().filter(tag -> !tag.startsWith(key + "=")).toList());
   }

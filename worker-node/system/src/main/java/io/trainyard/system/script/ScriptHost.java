@@ -15,24 +15,25 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The one sender of a script's run, from {@link #open} to {@link #finish}. In between it can run
+ * The one sender of a script's runs, from {@link #open} to {@link #finish}. In between it can run
  * several processes one after another, such as pip and then the script. Thread-safe.
  */
 public final class ScriptHost implements AutoCloseable {
   private final CompletableFuture<ScriptEnd> stopped = new CompletableFuture<>();
   private final String secret = ScriptRelay.newSecret();
   private final Spool spool;
-  private final ScriptSink sink;
+  private final CommandRuns group;
   private final SpoolSender sender;
   private final BatchCutter batches;
 
   private volatile Duration grace = ProcessTree.GRACE;
 
   private ScriptHost(Spool spool, ScriptSink sink) {
+    ScriptEnd cancelled = new ScriptEnd(RunState.CANCELLED, "The run was cancelled.", null);
     this.spool = spool;
-    this.sink = sink;
-    this.sender = new SpoolSender(spool, sink);
-    this.batches = new BatchCutter(spool, secret, sender::notice);
+    this.group = new CommandRuns(spool, sink, secret, () -> stop(cancelled));
+    this.sender = group.first().sender();
+    this.batches = group.first().batches();
   }
 
   /**
@@ -46,10 +47,7 @@ public final class ScriptHost implements AutoCloseable {
     ScriptHost host =
         new ScriptHost(
             Spool.lock(spool).orElseThrow(() -> new IOException(spool + " is in use")), sink);
-    host.sender.start(
-        host.batches::tick,
-        host::print,
-        () -> host.stop(new ScriptEnd(RunState.CANCELLED, "The run was cancelled.", null)));
+    host.group.start();
     return host;
   }
 
@@ -63,14 +61,14 @@ public final class ScriptHost implements AutoCloseable {
     if (spool == null) {
       return false;
     }
-    try (SpoolSender sender = new SpoolSender(spool, sink)) {
+    try (CommandRuns group = new CommandRuns(spool, sink, ScriptRelay.newSecret(), () -> {})) {
       ScriptGuard.endListed(Spool.processList(folder));
       for (Map.Entry<String, Path> file : sink.collectResults(sink::notice).entrySet()) {
         spool.addFile(file.getKey(), file.getValue());
       }
-      sender.start(() -> {}, line -> {}, () -> {});
+      group.resume();
       String killed = "The process that ran the script was killed, or its computer went down.";
-      return sender.finish(
+      return group.finish(
           spool.end().orElse(new ScriptEnd(RunState.FAILED, killed, null)), () -> patience);
     }
   }
@@ -103,8 +101,8 @@ public final class ScriptHost implements AutoCloseable {
       return stopped.join();
     }
     ExitReason exit = new ExitReason();
-    ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice, sink::id);
-    try (ScriptRelay relay = new ScriptRelay(secret, input, launch.command())) {
+    ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice);
+    try (ScriptRelay relay = new ScriptRelay(secret, group, exit, launch.command())) {
       int code =
           new ScriptProcess(launch, confinement, relay.url(), input)
               .run(stopped, () -> grace, output);
@@ -163,8 +161,7 @@ public final class ScriptHost implements AutoCloseable {
 
   /** The same, with a patience that can change meanwhile. */
   public boolean finish(ScriptEnd end, Supplier<Duration> patience) throws InterruptedException {
-    batches.finish();
-    return sender.finish(end, patience);
+    return group.finish(end, patience);
   }
 
   /** Stops the processes and the sending, without an end. */
@@ -173,7 +170,7 @@ public final class ScriptHost implements AutoCloseable {
     stop(new ScriptEnd(RunState.CANCELLED, null, null));
     // Waits for run.
     synchronized (this) {
-      sender.close();
+      group.close();
     }
   }
 }

@@ -33,10 +33,10 @@ import java.util.regex.Pattern;
 
 /**
  * The server on loopback to which a script reports. Other users of the computer can reach it, so
- * its address contains a secret. Whatever ids a request names, it acts on the one run of its host.
+ * its address contains a secret. Whatever ids a request names, it acts on the runs of its host.
  */
 final class ScriptRelay implements AutoCloseable {
-  private static final int MAX_BODY_BYTES = 1 << 20;
+  private static final int MAX_BODY_BYTES = 32 << 20;
   private static final String ARTIFACTS = "/api/2.0/mlflow-artifacts/artifacts/";
   private static final Pattern MLFLOW = Pattern.compile("^/api/2\\.0/(preview/)?mlflow/");
 
@@ -44,15 +44,15 @@ final class ScriptRelay implements AutoCloseable {
       new ThreadPoolExecutor(0, 256, 10, TimeUnit.SECONDS, new SynchronousQueue<>());
   private final String prefix;
   private final HttpServer server;
-  private final RelayedRun run;
+  private final TrainyardRoutes own;
   private final MlflowRoutes mlflow;
 
-  ScriptRelay(String secret, ScriptInput input, List<String> command) throws IOException {
+  ScriptRelay(String secret, CommandRuns group, ExitReason exit, List<String> command) throws IOException {
     // Otherwise each answer waits 40 ms between its head and its body.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     prefix = "/" + secret;
-    run = new RelayedRun(input);
-    mlflow = new MlflowRoutes(run, new MlflowMetrics(input, command));
+    own = new TrainyardRoutes(group, exit);
+    mlflow = new MlflowRoutes(group, command);
     InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
     server = HttpServer.create(new InetSocketAddress(loopback, 0), 128);
     server.createContext("/", this::handle);
@@ -97,14 +97,15 @@ final class ScriptRelay implements AutoCloseable {
     String method = exchange.getRequestMethod();
     InputStream body = exchange.getRequestBody();
     if (method.equals("PUT") && path.startsWith(ARTIFACTS)) {
-      return run.store(path.substring(ARTIFACTS.length()).replaceFirst("^[^/]*/", ""), body);
+      return mlflow.store(path.substring(ARTIFACTS.length()), body);
     }
     String sender = path.replaceFirst("^/api/v1/runs/([^/]{1,64})/.*", "$1");
     return switch (method + " " + path.replace("/runs/" + sender + "/", "/runs/ID/")) {
-      case "POST /api/v1/scripts" -> run.begin(read(body, ScriptRequest.class));
-      case "POST /api/v1/runs/ID/batches" -> run.report(sender, read(body, ScriptReport.class));
-      case "POST /api/v1/runs/ID/end" -> run.end(sender, read(body, ScriptEnd.class));
-      case "PUT /api/v1/runs/ID/file" -> run.store(query(exchange).path("name").asText(), body);
+      case "POST /api/v1/scripts" -> own.begin(query(exchange), read(body, ScriptRequest.class));
+      case "POST /api/v1/runs/ID/batches" -> own.report(sender, read(body, ScriptReport.class));
+      case "POST /api/v1/runs/ID/end" -> own.end(sender, read(body, ScriptEnd.class));
+      case "PUT /api/v1/runs/ID/file" ->
+          own.store(sender, query(exchange).path("name").asText(), body);
       default ->
           mlflow.answer(
               method + " " + MLFLOW.matcher(path).replaceFirst(""),
@@ -115,7 +116,7 @@ final class ScriptRelay implements AutoCloseable {
   private static <T> T read(InputStream body, Class<T> type) throws IOException {
     byte[] json = body.readNBytes(MAX_BODY_BYTES + 1);
     if (json.length > MAX_BODY_BYTES) {
-      throw new TrainyardException(ErrorCode.BODY_TOO_LARGE, "A request can have at most 1 MB.");
+      throw new TrainyardException(ErrorCode.BODY_TOO_LARGE, "A request can have at most 32 MB.");
     }
     return Optional.ofNullable(Json.read(json, type))
         .orElseThrow(() -> new TrainyardException(ErrorCode.INVALID_REQUEST, "The body is null."));

@@ -1,21 +1,31 @@
 package io.trainyard.system.script;
 
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptTraining;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes what belongs to one run to the master. Blocking. A TrainyardException whose status is 401,
  * 403, 429 or at least 500 makes the caller try again; any other is a refusal.
  */
 public interface ScriptSink {
+  /** A run at the master. */
+  record Named(String id, String name) {
+    public static Named of(RunView run) {
+      return new Named(run.runId(), Objects.requireNonNullElse(run.name(), run.runId()));
+    }
+  }
+
   /** Returns the run's id once the master has given it one. Never blocks. */
   default Optional<String> id() {
     return Optional.empty();
@@ -37,8 +47,15 @@ public interface ScriptSink {
   /** The run does not take this file. One that the spool holds is deleted after this call. */
   default void refused(String name, Path content) throws IOException {}
 
-  /** Passes on the name and the tags that the script has chosen for its run. */
-  default void annotate(@Nullable String name, List<String> tags) {}
+  /** Passes on what the script calls one of its trainings, whose run begins if necessary. */
+  default Named label(ScriptTraining training) {
+    return new Named("", "");
+  }
+
+  /** Returns a silent sink for the run of a further training. */
+  default ScriptSink forRun(String runId) {
+    throw new TrainyardException(ErrorCode.INVALID_REQUEST, "It takes only one run.");
+  }
 
   /** Tells the user what was left out or is delayed. Each sentence comes once. */
   default void notice(String sentence) {}

@@ -8,15 +8,18 @@ import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -32,6 +35,8 @@ final class SpoolSender implements AutoCloseable {
 
   private static final int MAX_NOTICES = 50;
 
+  static final String OUTAGE = "The run's reports wait on this computer: ";
+
   private interface Step {
     /** Returns whether more can be sent at once. */
     boolean send() throws IOException;
@@ -45,8 +50,15 @@ final class SpoolSender implements AutoCloseable {
   private final ScriptSink sink;
   private volatile Consumer<String> log = line -> {};
   private volatile @Nullable ScriptEnd end;
+  private volatile @Nullable ScriptEnd presumed;
+
+  /** The script has ended its training, but may still add to it. */
+  private volatile @Nullable ScriptEnd concluded;
+
+  private final AtomicBoolean started = new AtomicBoolean();
+  private boolean endSent;
   private volatile long contact = System.nanoTime();
-  private long reported = System.nanoTime();
+  private long reported = System.nanoTime() - HEARTBEAT.toNanos();
   private long singlyUpTo;
   private RunLabels sentLabels = RunLabels.NONE;
 
@@ -56,6 +68,9 @@ final class SpoolSender implements AutoCloseable {
   }
 
   void start(Runnable cut, Consumer<String> lines, Runnable cancelled) {
+    if (started.getAndSet(true)) {
+      return;
+    }
     log = lines;
     repeat("script-batches", 50, () -> report(cancelled));
     repeat("script-files", 100, this::upload);
@@ -92,7 +107,7 @@ final class SpoolSender implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       failing.add(name);
       if (closed.getCount() > 0 && noticed.add("outage")) {
-        sink.notice(Words.safe("The run's reports wait on this computer: " + e.getMessage()));
+        sink.notice(Words.safe(OUTAGE + e.getMessage()));
       }
       return Math.min(HEARTBEAT.toMillis(), 2 * last + usual);
     }
@@ -101,23 +116,43 @@ final class SpoolSender implements AutoCloseable {
   private boolean report(Runnable cancelled) throws IOException {
     // The end is read first, because all that comes before it is in the spool by then.
     ScriptEnd known = end;
-    ScriptEnd last = spool.isEmpty() ? known : null;
+    ScriptEnd told = known == null ? concluded : known;
+    ScriptEnd last = spool.isEmpty() ? told : null;
     List<ScriptBatch> batches = spool.oldest();
-    if (batches.isEmpty() && last == null && System.nanoTime() - reported < HEARTBEAT.toNanos()) {
+    boolean quiet = endSent ? known == null : last == null;
+    if (batches.isEmpty() && quiet && System.nanoTime() - reported < HEARTBEAT.toNanos()) {
       return false;
     }
-    RunLabels labels = spool.read("labels", RunLabels.class).orElse(sentLabels);
-    if (!labels.equals(sentLabels)) {
-      refusable("the name and the tags", () -> sink.annotate(labels.name(), labels.tags()));
-      sentLabels = labels;
-    }
+    sendLabels();
     if (batches.isEmpty() && last != null) {
-      refusable("the end", () -> sink.end(last));
-      delivered.countDown();
+      sendEnd(last, known != null);
       return false;
     }
+    endSent = false;
     boolean singly = !batches.isEmpty() && batches.get(0).sequence() <= singlyUpTo;
     return send(singly ? batches.subList(0, 1) : batches, cancelled);
+  }
+
+  private void sendLabels() throws IOException {
+    RunLabels labels = spool.read("labels", RunLabels.class).orElse(sentLabels);
+    if (!labels.equals(sentLabels)) {
+      refusable(
+          "the name and the tags",
+          () -> sink.label(new ScriptTraining(1, labels.name(), labels.tags())));
+      sentLabels = labels;
+    }
+  }
+
+  /** After late batches, the end is sent again, so that the master sums them up. */
+  private void sendEnd(ScriptEnd last, boolean forGood) {
+    if (!endSent) {
+      refusable("the end", () -> sink.end(last));
+      endSent = true;
+    }
+    reported = System.nanoTime();
+    if (forGood) {
+      delivered.countDown();
+    }
   }
 
   /**
@@ -132,7 +167,7 @@ final class SpoolSender implements AutoCloseable {
           ScriptReceipt receipt = sink.report(new ScriptReport(batches, null));
           stored.set(Math.min(sent, receipt.sequence()));
           receipt.notices().forEach(this::notice);
-          if (receipt.state() == RunState.CANCELLED) {
+          if (receipt.state() == RunState.CANCELLED && concluded == null) {
             cancelled.run();
           }
         });
@@ -182,19 +217,46 @@ final class SpoolSender implements AutoCloseable {
 
   void notice(String sentence) {
     if (noticed.size() < MAX_NOTICES && noticed.add(sentence)) {
-      sink.notice(Words.safe(sentence));
-      log.accept("trainyard: " + sentence);
+      say(sentence);
     }
   }
 
-  boolean finish(ScriptEnd last, Supplier<Duration> patience) throws InterruptedException {
-    try {
-      spool.write("end", last);
-    } catch (IOException e) {
-      notice(Spool.failure(e));
+  void say(String sentence) {
+    sink.notice(Words.safe(sentence));
+    log.accept("trainyard: " + sentence);
+  }
+
+  /** Notes how the run ends if this process is killed. An end that the script has told stays. */
+  synchronized void presume(ScriptEnd last) {
+    if (concluded == null) {
+      presumed = last;
+      try {
+        spool.write("end", last);
+      } catch (IOException e) {
+        notice(Spool.failure(e));
+      }
     }
+  }
+
+  Optional<ScriptEnd> presumed() {
+    return Optional.ofNullable(presumed);
+  }
+
+  /** Ends the run after what is in the spool, but keeps sending what is added later. */
+  synchronized void conclude(ScriptEnd last) {
+    presume(last);
+    concluded = presumed;
+  }
+
+  /** Nothing is added to the spool after this. */
+  void end(ScriptEnd last) {
+    presume(last);
     contact = System.nanoTime();
     end = last;
+  }
+
+  /** Returns false if the master has been away for too long, and the rest stays in the spool. */
+  boolean await(Supplier<Duration> patience) throws InterruptedException {
     while (!delivered.await(100, TimeUnit.MILLISECONDS)) {
       if (closed.getCount() == 0
           || Duration.ofNanos(System.nanoTime() - contact).compareTo(patience.get()) > 0) {

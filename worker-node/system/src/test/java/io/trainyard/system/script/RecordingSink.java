@@ -7,19 +7,23 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptTraining;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.assertj.core.util.Files;
-import org.jspecify.annotations.Nullable;
 
 /** A master that keeps each batch once, and can be away. */
 final class RecordingSink implements ScriptSink {
@@ -30,6 +34,17 @@ final class RecordingSink implements ScriptSink {
   volatile RunLabels labels = RunLabels.NONE;
   volatile RunState state = RunState.RUNNING;
   volatile boolean away;
+  volatile List<Finding> findings = List.of();
+  final Map<Integer, RecordingSink> further = new ConcurrentHashMap<>();
+  private final String id;
+
+  RecordingSink() {
+    this(1);
+  }
+
+  private RecordingSink(int number) {
+    id = "r-" + number;
+  }
 
   /** Stores only the first batch of a report, as the rate limit may. */
   @Override
@@ -40,7 +55,7 @@ final class RecordingSink implements ScriptSink {
         .filter(it -> it.sequence() > batches.size())
         .limit(1)
         .forEach(batches::add);
-    return new ScriptReceipt(batches.size(), state, List.of(), List.of());
+    return new ScriptReceipt(batches.size(), state, List.of(), findings);
   }
 
   @Override
@@ -53,9 +68,27 @@ final class RecordingSink implements ScriptSink {
   }
 
   @Override
-  public void annotate(@Nullable String name, List<String> tags) {
+  public Optional<String> id() {
+    return Optional.of(id);
+  }
+
+  @Override
+  public Named label(ScriptTraining training) {
     answer();
-    labels = new RunLabels(name, tags);
+    RecordingSink run = training(training.number());
+    if (training.tags() != null) {
+      run.labels = new RunLabels(training.name(), training.tags());
+    }
+    return new Named(run.id, Objects.requireNonNullElse(run.labels.name(), "unnamed"));
+  }
+
+  @Override
+  public ScriptSink forRun(String runId) {
+    return training(Integer.parseInt(runId.substring(2)));
+  }
+
+  RecordingSink training(int number) {
+    return number == 1 ? this : further.computeIfAbsent(number, RecordingSink::new);
   }
 
   @Override
@@ -73,6 +106,19 @@ final class RecordingSink implements ScriptSink {
     if (away) {
       throw new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "No master answers.");
     }
+  }
+
+  List<String> points() {
+    return batches.stream()
+        .flatMap(batch -> batch.points().stream())
+        .map(point -> point.step() + "=" + point.values().get("loss"))
+        .toList();
+  }
+
+  Map<String, String> config() {
+    Map<String, String> config = new HashMap<>();
+    batches.stream().flatMap(it -> Stream.ofNullable(it.config())).forEach(config::putAll);
+    return config;
   }
 
   List<String> lines() {

@@ -1,20 +1,25 @@
 package io.trainyard.system.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptEnd;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,28 +33,48 @@ class ScriptRelayTest {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final String MLFLOW = "/api/2.0/mlflow/";
 
-  private final List<String> notices = new CopyOnWriteArrayList<>();
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final ScriptEnd DONE = new ScriptEnd(RunState.SUCCEEDED, null, 0);
+  private static final ScriptEnd FAILED = new ScriptEnd(RunState.FAILED, "Broken.", 1);
+
+  private final RecordingSink master = new RecordingSink();
+  private final CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
   private Spool spool;
-  private ScriptInput input;
+  private CommandRuns group;
   private ScriptRelay relay;
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
-    spool = Spool.lock(folder).orElseThrow();
-    input =
-        new ScriptInput(
-            new BatchCutter(spool, "secret", notices::add),
-            spool,
-            new ExitReason(),
-            notices::add,
-            () -> Optional.of("r-1"));
-    relay = new ScriptRelay("secret", input, List.of("python", "train.py"));
+    spool = Spool.lock(Files.createDirectory(folder.resolve("spool"))).orElseThrow();
+    group = new CommandRuns(spool, master, "secret", () -> cancelled.complete(true));
+    relay = new ScriptRelay("secret", group, new ExitReason(), List.of("python", "train.py"));
   }
 
   @AfterEach
-  void stop() throws IOException {
+  void stop() {
     relay.close();
-    spool.close(false);
+    group.close();
+  }
+
+  private void finish(ScriptEnd end) throws InterruptedException {
+    group.start();
+    assertThat(group.finish(end, () -> PATIENCE)).isTrue();
+  }
+
+  /** Returns the path of the sender's routes. */
+  private String claim(String source, String process, String name) throws Exception {
+    JsonNode answer =
+        post(
+            "/api/v1/scripts?source=%s&process=%s".formatted(source, process),
+            "{'script':{'command':['x']},'name':'%s'}".formatted(name));
+    return "/api/v1/runs/" + answer.path("runId").asText();
+  }
+
+  private JsonNode report(String sender, int step) throws Exception {
+    return post(
+        sender + "/batches",
+        "{'batches':[{'sequence':%d,'points':[{'step':%<d,'at':1,'values':{'loss':1}}]}]}"
+            .formatted(step));
   }
 
   private static HttpResponse<String> send(String method, String url, String body)
@@ -77,12 +102,9 @@ class ScriptRelayTest {
     post(MLFLOW + "runs/update", "{'run_id':'%s','status':'%s'}".formatted(run, status));
   }
 
-  private List<String> points() throws IOException {
-    input.batches().finish();
-    return spool.oldest().stream()
-        .flatMap(batch -> batch.points().stream())
-        .map(point -> point.step() + "=" + point.values().get("loss"))
-        .toList();
+  private List<String> points() throws InterruptedException {
+    finish(DONE);
+    return master.points();
   }
 
   @Test
@@ -94,21 +116,113 @@ class ScriptRelayTest {
   }
 
   @Test
-  void aSecondProcessDoublesNothingButALaterRunGoesOn() throws Exception {
-    log("first", 1, 1);
-    log("twin", 1, 2);
-    update("first", "FINISHED");
-    log("twin", 2, 2);
-    log("later", 1, 3);
+  void nestedMlflowRunsAreRunsOfTheirOwn() throws Exception {
+    for (String name : List.of("parent", "fold-0", "fold-1")) {
+      String id =
+          post(MLFLOW + "runs/create", "{'run_name':'%s'}".formatted(name))
+              .at("/run/info/run_id")
+              .asText();
+      log(id, 1, 1);
+      send("PUT", relay.url() + "/api/2.0/mlflow-artifacts/artifacts/" + id + "/a.txt", name);
+      update(id, name.equals("fold-0") ? "FAILED" : "FINISHED");
+    }
+    finish(DONE);
 
-    assertThat(points()).containsExactly("1=1.0", "1=3.0");
-    assertThat(notices).isNotEmpty();
+    assertThat(List.of(master, master.training(2), master.training(3)))
+        .extracting(
+            it -> it.labels.name(),
+            it -> it.files.get("a.txt"),
+            it -> it.points().size(),
+            it -> it.end.join().state())
+        .containsExactly(
+            tuple("parent", "parent", 1, RunState.SUCCEEDED),
+            tuple("fold-0", "fold-0", 1, RunState.FAILED),
+            tuple("fold-1", "fold-1", 1, RunState.SUCCEEDED));
+  }
+
+  @Test
+  void sourcesShareATrainingUntilOneOfThemClaimsAgain() throws Exception {
+    report(claim("model", "a", ""), 1);
+    report(claim("init", "a", "first"), 2);
+    report(claim("model", "b", "other process"), 3);
+    report(claim("init", "a", "second"), 4);
+    report(claim("model", "a", ""), 5);
+    report(claim("model", "a", ""), 6);
+    finish(FAILED);
+
+    assertThat(Stream.of(1, 2, 3, 4).map(master::training))
+        .extracting(it -> it.labels.name(), RecordingSink::points, it -> it.end.join().state())
+        .containsExactly(
+            tuple("first", List.of("1=1.0", "2=1.0"), RunState.FAILED),
+            tuple("other process", List.of("3=1.0"), RunState.FAILED),
+            tuple("second", List.of("4=1.0", "5=1.0"), RunState.SUCCEEDED),
+            tuple(null, List.of("6=1.0"), RunState.FAILED));
+  }
+
+  @Test
+  void aFurtherRunEndsAtOnceWithMaskedSecretsAndStillTakesLateValues() throws Exception {
+    group.first().batches().hide(text -> text.replace("hunter2", "***"));
+    var _ = claim("init", "a", "first");
+    String second = claim("init", "a", "second");
+    post(second + "/batches", "{'batches':[{'sequence':1,'config':{'login':'hunter2'}}]}");
+    post(second + "/end", "{'state':'CANCELLED','reason':'hunter2'}");
+
+    assertThat(master.training(2).end.get().reason()).isEqualTo("***");
+    master.training(2).state = RunState.CANCELLED;
+    assertThat(report(second, 2).path("id").asText()).isEqualTo("r-2");
+    finish(DONE);
+
+    assertThat(master.training(2).config()).containsEntry("login", "***");
+    assertThat(master.training(2).points()).containsExactly("2=1.0");
+    assertThat(cancelled).isNotDone();
+  }
+
+  @Test
+  void aCancelOfAFurtherRunStopsTheCommand() throws Exception {
+    master.training(2).state = RunState.CANCELLED;
+    var _ = claim("init", "a", "first");
+    var _ = claim("init", "a", "second");
+
+    assertThat(cancelled.get()).isTrue();
+  }
+
+  @Test
+  void theRunsOfAKilledHostAreDeliveredLater() throws Exception {
+    master.away = true;
+    for (int step = 1; step <= 3; step++) {
+      report(claim("model", "a", "run-" + step), step);
+    }
+    assertThat(group.finish(FAILED, () -> Duration.ZERO)).isFalse();
+    group.close();
+    RecordingSink later = new RecordingSink();
+
+    assertThat(ScriptHost.deliver(spool.folder(), later, PATIENCE)).isTrue();
+
+    assertThat(Stream.of(1, 2, 3).map(later::training))
+        .extracting(it -> it.labels.name(), RecordingSink::points, it -> it.end.join().state())
+        .containsExactly(
+            tuple("run-1", List.of("1=1.0"), RunState.FAILED),
+            tuple("run-2", List.of("2=1.0"), RunState.SUCCEEDED),
+            tuple("run-3", List.of("3=1.0"), RunState.FAILED));
+    assertThat(spool.folder()).doesNotExist();
+  }
+
+  @Test
+  void trainingsBeyondTheLimitAreLeftOutWithANotice() throws Exception {
+    for (int step = 1; step <= 103; step++) {
+      report(claim("init", "a", ""), step);
+    }
+    finish(DONE);
+
+    assertThat(master.further).hasSize(99);
+    assertThat(master.training(100).points()).containsExactly("100=1.0");
+    assertThat(master.notices).filteredOn(it -> it.contains("left out")).hasSize(1);
   }
 
   @Test
   void underTorchrunNeitherALateRankNorASharedRunDoublesPoints() throws Exception {
     relay.close();
-    relay = new ScriptRelay("secret", input, List.of("/venv/bin/torchrun", "train.py"));
+    relay = new ScriptRelay("secret", group, new ExitReason(), List.of("/venv/bin/torchrun", "train.py"));
     update("shared", "RUNNING");
     log("shared", 1, 1);
     log("shared", 1, 2);
@@ -120,30 +234,30 @@ class ScriptRelayTest {
 
   @Test
   void parametersBecomeSettingsAndTagsStayTagsIfTheyFit() throws Exception {
-    post(
-        MLFLOW + "runs/create",
-        "{'run_name':'mine','tags':[{'key':'mlflow.user','value':'ada'},{'key':'a','value':'1'}]}");
+    String tags = "[{'key':'mlflow.user','value':'ada'},{'key':'a','value':'1'}]";
+    String id =
+        post(MLFLOW + "runs/create", "{'run_name':'mine','tags':" + tags + "}")
+            .at("/run/info/run_id")
+            .asText();
     post(
         MLFLOW + "runs/log-batch",
-        "{'params':[{'key':'lr','value':'0.1'}],'tags':[{'key':'a','value':'2'},{'key':'b','value':'%s'}]}"
-            .formatted("x".repeat(50)));
-    input.batches().finish();
+        "{'run_id':'%s','params':[{'key':'lr','value':'0.1'}],'tags':[{'key':'a','value':'2'},{'key':'b','value':'%s'}]}"
+            .formatted(id, "x".repeat(50)));
+    finish(DONE);
 
-    assertThat(spool.oldest().get(0).config())
-        .isEqualTo(Map.of("lr", "0.1", "tags.b", "x".repeat(50)));
-    assertThat(spool.read("labels", RunLabels.class))
-        .contains(new RunLabels("mine", List.of("a=2")));
+    assertThat(master.config()).isEqualTo(Map.of("lr", "0.1", "tags.b", "x".repeat(50)));
+    assertThat(master.labels).isEqualTo(new RunLabels("mine", List.of("a=2")));
   }
 
   @Test
   void eachBatchOfEachSenderCountsOnce() throws Exception {
     String report =
         "{'batches':[{'sequence':1,'points':[{'step':4,'at':1,'values':{'loss':0.5}}]}]}";
-    for (int sender = 0; sender < 2; sender++) {
-      String id = post("/api/v1/scripts", "{'script':{'command':['x']}}").path("runId").asText();
-      post("/api/v1/runs/" + id + "/batches", report);
+    for (String source : List.of("init", "model")) {
+      String sender = claim(source, "a", "");
+      post(sender + "/batches", report);
 
-      assertThat(post("/api/v1/runs/" + id + "/batches", report).path("sequence").asInt()).isOne();
+      assertThat(post(sender + "/batches", report).path("sequence").asInt()).isOne();
     }
 
     assertThat(points()).containsExactly("4=0.5", "4=0.5");
@@ -189,7 +303,7 @@ class ScriptRelayTest {
   @Test
   void aLargeBodyIsRefused() throws Exception {
     assertThat(
-            send("POST", relay.url() + MLFLOW + "runs/log-batch", " ".repeat(3_000_000))
+            send("POST", relay.url() + MLFLOW + "runs/log-batch", " ".repeat(34_000_000))
                 .statusCode())
         .isEqualTo(413);
   }

@@ -6,6 +6,7 @@ import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
@@ -26,6 +27,10 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             Route.SCRIPT_BATCHES,
             executors.scripts(),
             request -> scripts.report(run(request), request.json(ScriptReport.class)))
+        .onExecutor(
+            Route.SCRIPT_TRAINING,
+            executors.scripts(),
+            request -> scripts.training(run(request), request.json(ScriptTraining.class)))
         .onExecutor(
             Route.SCRIPT_END,
             executors.scripts(),

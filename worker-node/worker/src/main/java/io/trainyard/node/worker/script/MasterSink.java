@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.node.config.AuthMode;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.system.script.ScriptSink;
@@ -53,6 +54,16 @@ public final class MasterSink implements ScriptSink {
   @Override
   public void storeFile(String name, Path content) {
     var _ = scripts().storeFile(runId, name, content, (done, total) -> {});
+  }
+
+  @Override
+  public Named label(ScriptTraining training) {
+    return Named.of(scripts().training(runId, training));
+  }
+
+  @Override
+  public ScriptSink forRun(String further) {
+    return new MasterSink(client, further);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.system.file.PatientFiles;
 import io.trainyard.system.script.ScriptSink;
 import io.trainyard.system.script.queue.KeyFiles;
@@ -59,9 +60,8 @@ final class ResultSink implements ScriptSink {
 
   @Override
   public void storeFile(String name, Path content) {
-    if (KeyFiles.leadsToKey(name)) {
-      throw new TrainyardException(ErrorCode.INVALID_REQUEST, "Keys are never sent.");
-    } else if (content.startsWith(workspace.spool()) && !hasPlaceFor(name)) {
+    refuseKey(name);
+    if (content.startsWith(workspace.spool()) && !hasPlaceFor(name)) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST,
           "A queued script can save " + MAX_SAVED + " files before its end.");
@@ -71,6 +71,41 @@ final class ResultSink implements ScriptSink {
       master.storeFile(name, content);
       // If this fails, the file only counts as unsent.
       var _ = content.toFile().delete();
+    }
+  }
+
+  private static void refuseKey(String name) {
+    if (KeyFiles.leadsToKey(name)) {
+      throw new TrainyardException(ErrorCode.INVALID_REQUEST, "Keys are never sent.");
+    }
+  }
+
+  @Override
+  public Named label(ScriptTraining training) {
+    return master.label(training);
+  }
+
+  @Override
+  public ScriptSink forRun(String runId) {
+    return new WithoutResults(master.forRun(runId));
+  }
+
+  /** The results of a script belong to its first run. */
+  private record WithoutResults(ScriptSink master) implements ScriptSink {
+    @Override
+    public ScriptReceipt report(ScriptReport report) {
+      return master.report(report);
+    }
+
+    @Override
+    public void storeFile(String name, Path content) {
+      refuseKey(name);
+      master.storeFile(name, content);
+    }
+
+    @Override
+    public void end(ScriptEnd end) {
+      master.end(end);
     }
   }
 

@@ -37,6 +37,15 @@ routes:
       batches. A run accepts batches also after its end.
     errors: [ILLEGAL_TRANSITION, KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE, OUTCOME_UNKNOWN]
 
+  SCRIPT_TRAINING:
+    summary: Begin or name a training of a script
+    description: >-
+      Answers with the run of the training with this `number`, and creates that run if necessary.
+      Training 1 is the run in the path. Further ones belong to the same person, and all then have
+      the tag `group=ID` with the id of the first. The `name` replaces only a generated one. The
+      `tags` are added to those with which the command was started.
+    errors: [ILLEGAL_TRANSITION, IDEMPOTENCY_CONFLICT, INSUFFICIENT_STORAGE, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
+
   SCRIPT_END:
     summary: End the run of a script
     description: Send it after the last batch. A run that has ended keeps its state.

@@ -1,0 +1,55 @@
+package io.trainyard.node.script;
+
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.RunFieldLimits;
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptTraining;
+import io.trainyard.node.run.Run;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The names and tags of the runs of one command, whose own run is {@code first}. */
+record GroupLabels(Run first) {
+  /** No header can contain a line break, so nobody can take this key with another request. */
+  String key(int number) {
+    return first.id() + "\n" + number;
+  }
+
+  /** It is the same for each repetition, as its key requires. */
+  ScriptRequest furtherRun() {
+    ScriptSpec own = Objects.requireNonNull(first.script()).spec();
+    String computer = first.lastAttempt().orElseThrow().worker();
+    return new ScriptRequest(
+        new ScriptSpec(own.command(), computer, own.commit(), null),
+        null,
+        grouped(first.spec().tags()));
+  }
+
+  /** Returns empty if the run has these labels already. */
+  Optional<AnnotateRequest> changes(Run run, ScriptTraining training, boolean several) {
+    List<String> known = run.annotations().tags();
+    List<String> tags =
+        training.tags() == null ? known : joined(run.spec().tags(), training.tags());
+    tags = several || known.contains(ScriptTraining.GROUP + first.id()) ? grouped(tags) : tags;
+    String old = run.annotations().name();
+    String name = old == null || RunNames.isOfScript(old) ? training.name() : null;
+    return tags.equals(known) && (name == null || name.equals(old))
+        ? Optional.empty()
+        : Optional.of(new AnnotateRequest(name, tags, null, null));
+  }
+
+  private List<String> grouped(List<String> tags) {
+    return joined(List.of(ScriptTraining.GROUP + first.id()), tags);
+  }
+
+  private static List<String> joined(List<String> preferred, List<String> others) {
+    return Stream.concat(preferred.stream(), others.stream())
+        .distinct()
+        .limit(RunFieldLimits.MAX_TAGS)
+        .toList();
+  }
+}

@@ -1,0 +1,93 @@
+package io.trainyard.system.script;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptBatch;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Answers the Python client in the master's place, without notices and findings, which the host
+ * prints. Thread-safe.
+ */
+final class TrainyardRoutes {
+  /** Each numbers its batches from 1. */
+  private static final class Sender {
+    final RelayedRun run;
+    long sequence;
+
+    Sender(RelayedRun run) {
+      this.run = run;
+    }
+  }
+
+  private final Map<String, Sender> senders = new ConcurrentHashMap<>();
+  private final CommandRuns group;
+  private final ExitReason exit;
+
+  TrainyardRoutes(CommandRuns group, ExitReason exit) {
+    this.group = group;
+    this.exit = exit;
+  }
+
+  /** In answers, "runId" is the sender's id, and "id" that of its run, once it has one. */
+  Object begin(JsonNode query, ScriptRequest request) throws IOException {
+    RelayedRun run =
+        group.claim(
+            query.path("source").asText("init"),
+            query.path("process").asText(""),
+            old ->
+                old.named(request.name())
+                    .withAll(Objects.requireNonNullElse(request.tags(), List.of())));
+    String id = UUID.randomUUID().toString();
+    senders.put(id, new Sender(run));
+    return answer(run, Map.of("runId", id));
+  }
+
+  Object report(String id, ScriptReport report) {
+    Sender sender = sender(id);
+    synchronized (sender) {
+      for (ScriptBatch batch : report.batches()) {
+        if (batch.sequence() > sender.sequence) {
+          sender.run.batches().add(batch);
+          sender.sequence = batch.sequence();
+        }
+      }
+      return answer(
+          sender.run,
+          Map.of("sequence", sender.sequence, "notices", List.of(), "findings", List.of()));
+    }
+  }
+
+  Object end(String id, ScriptEnd end) {
+    RelayedRun run = sender(id).run;
+    exit.told(end);
+    group.end(run, end);
+    return answer(run, Map.of("runId", id, "state", end.state()));
+  }
+
+  ScriptFile store(String id, String name, InputStream body) throws IOException {
+    return sender(id).run.store(name, body);
+  }
+
+  private Sender sender(String id) {
+    return senders.computeIfAbsent(id, _ -> new Sender(group.first()));
+  }
+
+  private static Object answer(RelayedRun run, Map<String, Object> fields) {
+    Map<String, Object> answer = new HashMap<>(fields);
+    answer.putIfAbsent("state", RunState.RUNNING);
+    run.sink().id().ifPresent(id -> answer.put("id", id));
+    return answer;
+  }
+}
