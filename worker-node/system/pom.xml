@@ -46,6 +46,20 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <resources>
+      <resource>
+        <!-- Scripts get their hooks from this client, and queued ones get all of it. -->
+        <directory>../client-python</directory>
+        <targetPath>client-python</targetPath>
+        <includes>
+          <include>pyproject.toml</include>
+          <include>src/**/*.py</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
+
   <profiles>
     <profile>
       <id>tests</id>

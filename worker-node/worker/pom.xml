@@ -69,23 +69,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- Workers give queued scripts this client, because the one in the package index is not ours. -->
-        <directory>../client-python</directory>
-        <targetPath>client-python</targetPath>
-        <includes>
-          <include>pyproject.toml</include>
-          <include>src/**/*.py</include>
-        </includes>
-      </resource>
-    </resources>
-  </build>
-
   <profiles>
     <profile>
       <id>tests</id>

@@ -8,6 +8,7 @@ import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.system.file.Digests;
+import io.trainyard.system.script.BundledClient;
 import io.trainyard.system.script.ScriptHost;
 import io.trainyard.system.script.ScriptLaunch;
 import io.trainyard.system.thread.DaemonThreads;
@@ -19,6 +20,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +35,8 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
   private static final int NOT_STARTED = 127;
 
   /** Returns the script's exit code. */
-  int run(ScriptRequest request) throws IOException, InterruptedException {
+  int run(ScriptRequest request, Map<String, String> variables)
+      throws IOException, InterruptedException {
     try {
       var _ = context.ensureUp(true);
     } catch (TrainyardException e) {
@@ -42,10 +45,21 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
         throw e;
       }
     }
-    return track(ScriptRun.begin(context::client, request, messages), request);
+    ScriptLaunch launch =
+        new ScriptLaunch(
+            request.script().command(), Path.of("").toAbsolutePath(), withHooks(variables), echo());
+    return track(ScriptRun.begin(context::client, request, messages), launch);
   }
 
-  private int track(ScriptRun run, ScriptRequest request) throws IOException, InterruptedException {
+  private Map<String, String> withHooks(Map<String, String> variables) throws IOException {
+    Console console = context.terminal().console();
+    BundledClient client = BundledClient.cachedIn(console.ownHome().folder().resolve("cache", "python"));
+    Map<String, String> hooked = new HashMap<>(variables);
+    hooked.put("PYTHONPATH", client.pythonPath(console.environment().getOrDefault("PYTHONPATH", "")));
+    return hooked;
+  }
+
+  private int track(ScriptRun run, ScriptLaunch launch) throws IOException, InterruptedException {
     Path spools = spools();
     Path spool = spools.resolve(UUID.randomUUID().toString());
     try (ScriptHost host = ScriptHost.open(spool, run);
@@ -53,11 +67,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
       run.saveIn(spool);
       Thread earlier = DaemonThreads.unstarted("earlier-runs", () -> deliverEarlier(spools, spool));
       earlier.start();
-      ScriptEnd end =
-          interruption.after(
-              host.run(
-                  new ScriptLaunch(
-                      request.script().command(), Path.of("").toAbsolutePath(), Map.of(), echo())));
+      ScriptEnd end = interruption.after(host.run(launch));
       int code = Objects.requireNonNullElse(end.exitCode(), NOT_STARTED);
       interruption.exitWith(code);
       boolean delivered = finish(host, end);

@@ -45,10 +45,11 @@ final class QueueOptions {
   }
 
   /** Checks both folders before it starts the cluster or sends anything. */
-  ScriptJob send(Path folder, QueuedScript output) throws IOException {
+  ScriptJob send(Path folder, Map<String, String> further, QueuedScript output) throws IOException {
     Path given = data == null ? null : folder.resolve(data).normalize();
     Map<String, String> environment = output.context().terminal().console().environment();
-    Map<String, String> variables = variables(env, environment);
+    Map<String, String> variables = new HashMap<>(variables(env, environment));
+    variables.putAll(further);
     SentFolder script = new SentFolder(folder, SentFolder.Rules.ofScript(environment, given));
     if (given == null) {
       return new ScriptJob(upload(script, "the folder", output), null, gpus, null, null, variables);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -31,6 +32,9 @@ public final class RunCommand extends ClusterCommand {
       split = ",",
       descriptionKey = "train-options.tags")
   private @Nullable List<String> tags;
+
+  @Option(names = "--no-auto")
+  private boolean noAuto;
 
   @Parameters(arity = "0..*", paramLabel = "COMMAND", descriptionKey = "command")
   private List<String> command = new ArrayList<>();
@@ -54,12 +58,14 @@ public final class RunCommand extends ClusterCommand {
     }
     queue.check();
     ScriptRequest local = request(null);
+    Map<String, String> variables = noAuto ? ScriptJob.NO_HOOKS : Map.of();
     if (!queue.wanted) {
-      return new LocalScript(context, json, new ScriptMessages(context.terminal(), "")).run(local);
+      return new LocalScript(context, json, new ScriptMessages(context.terminal(), ""))
+          .run(local, variables);
     }
     QueuedScript queued = QueuedScript.of(context, json, queue.detach);
     return queued.run(() -> {
-      ScriptRequest request = request(queue.send(Path.of("").toRealPath(), queued));
+      ScriptRequest request = request(queue.send(Path.of("").toRealPath(), variables, queued));
       return context.client().scripts().begin(request, UUID.randomUUID().toString());
     });
   }

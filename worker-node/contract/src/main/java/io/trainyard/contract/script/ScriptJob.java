@@ -24,6 +24,9 @@ public record ScriptJob(
     @Nullable String dataPath,
     @Nullable Map<String, Long> bytes,
     @Nullable Map<String, String> env) {
+  /** The variable that keeps Trainyard's hooks out of a script's Python. */
+  public static final Map<String, String> NO_HOOKS = Map.of("TRAINYARD_FOLLOW", "0");
+
   private static final int MAX_ENV_LENGTH = 32_000;
   private static final String RESERVED =
       "(?i)TRAINYARD_.*|HOME|PATH|MLFLOW_TRACKING_URI|CUDA_(VISIBLE_DEVICES|DEVICE_ORDER)";
@@ -50,7 +53,10 @@ public record ScriptJob(
           name.matches("[A-Za-z_]\\w*") && value != null && value.indexOf(0) < 0,
           "env",
           "A variable needs a name of letters, digits and _, and a text as its value.");
-      ScriptLimits.require(!name.matches(RESERVED), "env", "Trainyard sets " + name + " itself.");
+      ScriptLimits.require(
+          !name.matches(RESERVED) || value.equals(NO_HOOKS.get(name)),
+          "env",
+          "Trainyard sets " + name + " itself.");
     });
     ScriptLimits.require(
         env.toString().length() <= MAX_ENV_LENGTH,

@@ -1,17 +1,15 @@
 package io.trainyard.node.worker.script;
 
+import io.trainyard.system.file.Resources;
+import io.trainyard.system.script.BundledClient;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The Python client of this installation, in a folder for PYTHONPATH. There pip takes it for
@@ -20,46 +18,21 @@ import java.util.stream.Stream;
  *
  * @param dependencies the packages that it needs
  */
-record OwnClient(Path folder, List<String> dependencies) {
+record OwnClient(BundledClient files, List<String> dependencies) {
   private static final Pattern VERSION = Pattern.compile("(?m)^version = \"(.+)\"");
   private static final Pattern DEPENDENCIES =
       Pattern.compile("(?m)^dependencies = \\[\\s*\"([^]]+)\",?\\s*]");
 
   static OwnClient unpack(Path folder) throws IOException {
-    Path classes = classes();
-    if (Files.isDirectory(classes)) {
-      return copy(classes.resolve("client-python"), folder);
-    }
-    try (FileSystem jar = FileSystems.newFileSystem(classes)) {
-      return copy(jar.getPath("/client-python"), folder);
-    }
-  }
-
-  private static Path classes() throws IOException {
-    try {
-      return Path.of(OwnClient.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IOException("The Python client cannot be found.", e);
-    }
-  }
-
-  private static OwnClient copy(Path project, Path folder) throws IOException {
-    Path sources = project.resolve("src");
-    try (Stream<Path> all = Files.walk(sources)) {
-      for (Path file : all.filter(Files::isRegularFile).toList()) {
-        Path copy = folder.resolve(sources.relativize(file).toString());
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy);
-      }
-    }
-    String settings = Files.readString(project.resolve("pyproject.toml"));
+    BundledClient files = BundledClient.unpack(folder);
+    String settings = Resources.text(BundledClient.class, "/client-python/pyproject.toml");
     String version = value(VERSION, settings) + "+installed";
     Path info = Files.createDirectory(folder.resolve("trainyard-" + version + ".dist-info"));
     Files.write(
         info.resolve("METADATA"),
         List.of("Metadata-Version: 2.1", "Name: trainyard", "Version: " + version));
     OwnClient client =
-        new OwnClient(folder, List.of(value(DEPENDENCIES, settings).split("\",\\s*\"")));
+        new OwnClient(files, List.of(value(DEPENDENCIES, settings).split("\",\\s*\"")));
     Files.write(client.constraint(), List.of("trainyard==" + version));
     return client;
   }
@@ -68,15 +41,19 @@ record OwnClient(Path folder, List<String> dependencies) {
     return setting.matcher(settings).results().findFirst().orElseThrow().group(1);
   }
 
+  Path folder() {
+    return files.folder();
+  }
+
   private Path constraint() {
-    return folder.resolve("constraint.txt");
+    return folder().resolve("constraint.txt");
   }
 
   /** Variables also reach the pip that builds a package, and one that a script starts. */
   Map<String, String> variables(Map<String, String> inherited) {
     Map<String, String> variables = new HashMap<>();
     String path = inherited.getOrDefault("PYTHONPATH", "");
-    variables.put("PYTHONPATH", folder + (path.isEmpty() ? "" : File.pathSeparator + path));
+    variables.put("PYTHONPATH", folder() + (path.isEmpty() ? "" : File.pathSeparator + path));
     variables.put("PIP_CONSTRAINT", constrained("PIP_CONSTRAINT", inherited));
     return variables;
   }

@@ -38,7 +38,7 @@ record PythonEnvironment(
         enclosure.python().map(it -> none.with(Path.of(it.executable()), Map.of())).orElse(none);
     Path file = script.folder().resolve("requirements.txt");
     if (!Files.isRegularFile(file)) {
-      return plain;
+      return plain.withHooks(client);
     }
     Requirements requirements = Requirements.parse(Files.readAllBytes(file));
     Path folder =
@@ -46,7 +46,14 @@ record PythonEnvironment(
             plain.key(requirements, client, script),
             entry -> plain.make(entry, script, requirements, client),
             script.steps().waiting("Another worker of this computer is making the environment."));
-    return plain.in(folder);
+    return plain.in(folder).withHooks(client);
+  }
+
+  /** Comes last, because pip needs no hooks. */
+  private PythonEnvironment withHooks(OwnClient client) {
+    Map<String, String> hooked = new HashMap<>(variables);
+    hooked.put("PYTHONPATH", client.files().pythonPath(variables.getOrDefault("PYTHONPATH", "")));
+    return new PythonEnvironment(enclosure, hooked, python);
   }
 
   private String key(Requirements requirements, OwnClient client, ScriptFolder script)

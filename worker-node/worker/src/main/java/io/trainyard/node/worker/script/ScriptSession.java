@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
@@ -173,6 +174,9 @@ final class ScriptSession implements TrainingSession, Runnable {
     String threads = Integer.toString(ComputeThreads.shared().limit());
     for (String name : List.of("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS")) {
       variables.put(name, folder.job().variables().getOrDefault(name, threads));
+    }
+    if (folder.job().variables().entrySet().containsAll(ScriptJob.NO_HOOKS.entrySet())) {
+      variables.putAll(ScriptJob.NO_HOOKS);
     }
     folder.data().ifPresent(data -> variables.put("TRAINYARD_DATA", data.toString()));
     return variables;
