@@ -50,7 +50,7 @@ def test_points_settings_and_files_arrive(cluster, tmp_path, monkeypatch, caplog
 def test_mistakes_are_named_once_and_the_rest_arrives(cluster, capsys, tmp_path):
     with trainyard.init("x" * 81, {f"{n}": "😀" * 600 for n in range(600)}) as run:
         for step in range(2):
-            run.log({"text": "1", "row": np.zeros(2), "\x1b[2J": 1, "loss": 2}, step)
+            run.log({"nothing": None, "row": np.zeros(2), "\x1b[2J": 1, "loss": 2}, step)
             run.log({"loss": 3}, step=-1)
             run.log(None)
             run.save(tmp_path / "missing")
@@ -59,7 +59,7 @@ def test_mistakes_are_named_once_and_the_rest_arrives(cluster, capsys, tmp_path)
     run.log({"loss": 4})
 
     said = capsys.readouterr().err
-    for part in ('"text"', '"row"', "the step must", "500 metrics", "500 settings", "has ended"):
+    for part in ('"nothing"', '"row"', "the step must", "500 metrics", "500 settings", "has ended"):
         assert said.count(part) == 1, said
     for part in ("neither its name", "missing is left out", "outside is left out", "[2J"):
         assert said.count(part) == 1, said
@@ -241,7 +241,7 @@ def test_the_next_script_sends_what_dead_scripts_have_left(cluster, tmp_path):
         run = trainyard.init(os.environ["NAME"], patience=0)
         run.log({"loss": 1})
         run.save(__file__)
-        while not list(run._spool.folder.glob("*.batches")):
+        while not list(run._outlet._spool.folder.glob("*.batches")):
             time.sleep(0.02)
         print(flush=True)
         sys.exit(sys.stdin.read())

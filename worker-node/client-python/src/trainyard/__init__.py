@@ -19,7 +19,9 @@ from .network import Network
 from .person import Person
 from .run import Run
 from .search import Conclusion, Search
-from .tracking.script_run import ScriptRun, init
+from .tracking.media import Histogram, Image
+from .tracking.script_run import ScriptRun
+from .tracking.start import init
 
 __all__ = [
     "AccessError",
@@ -28,6 +30,8 @@ __all__ = [
     "DataWarning",
     "Estimate",
     "Explanation",
+    "Histogram",
+    "Image",
     "Model",
     "Network",
     "Person",

@@ -51,7 +51,6 @@ class Rest:
     """`locate` gives the address and the token. Both can change between two requests.
 
     `check` is given the address before each new connection, and may refuse it.
-    `any_version` is for the relay of `trainyard run`, which takes the reports of all versions.
     """
 
     def __init__(
@@ -60,9 +59,7 @@ class Rest:
         patience: float,
         gateway: Gateway | None = None,
         check: Callable[[str], None] | None = None,
-        any_version: bool = False,
     ) -> None:
-        self._any_version = any_version
         self._confirmed: str | None = None
         self._check = check
         self._gateway = gateway
@@ -150,7 +147,8 @@ class Rest:
         try:
             if method not in ("GET", "HEAD") and self._confirmed != address:
                 # Releases up to 0.7.0 would carry out the request of any version.
-                self._probe(client, address, {"headers": own, "timeout": _POLL_TIMEOUT} | traced)
+                probe: Json = {"headers": own, "timeout": _POLL_TIMEOUT} | traced
+                self._check_version(address, client.head(address + "/health", **probe))
             answer = _request(client, method, address + route, **request)
         except httpx.TransportError as error:
             if self._gateway:
@@ -164,12 +162,8 @@ class Rest:
             raise refusal
         return answer
 
-    def _probe(self, client: httpx.Client, address: str, request: Json) -> None:
-        if not self._any_version:
-            self._check_version(address, client.head(address + "/health", **request))
-
     def _check_version(self, address: str, answer: httpx.Response) -> None:
-        if not self._any_version and version.is_confirmed_by(answer):
+        if version.is_confirmed_by(answer):
             self._confirmed = address
 
 

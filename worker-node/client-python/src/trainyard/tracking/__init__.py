@@ -1,1 +1,5 @@
-"""Reports a user's own script as a run: `ScriptRun` → `Recorder` → `Spool` → `Sender`."""
+"""The run of a user's script.
+
+`trainyard run` loads this package into the script's own Python. So all modules except `start`,
+`delivery`, `sender` and `spool` need only Python 3.10 and its standard library.
+"""

@@ -25,7 +25,7 @@ class Delivery:
     """
 
     def __init__(
-        self, spool: Spool, connect: Callable[[], Rest], messages: Messages, spools: Path | None
+        self, spool: Spool, connect: Callable[[], Rest], messages: Messages, spools: Path
     ) -> None:
         self._spool = spool
         self._spools = spools
@@ -43,12 +43,25 @@ class Delivery:
         background("files", lambda: self._repeat(self._upload, self._file_due))
         self._earlier = background("earlier", self._deliver_earlier)
 
-    def wake(self) -> None:
+    @property
+    def id(self) -> str | None:
+        return self.sender.run.get("runId")
+
+    def append(self, fields: str) -> None:
+        self._spool.append(fields)
         self._due.set()
+
+    def add_file(self, source: Path, name: str) -> None:
+        self._spool.add_file(source, name)
         self._file_due.set()
 
-    def wait(self, patience: float, most: float) -> None:
+    def end(self, end: Json) -> None:
+        self._spool.write("end", end)
+
+    def wait(self, end: Json, patience: float, most: float) -> None:
         """Waits for `most` seconds, but only until the cluster has been away for `patience`."""
+        self._spool.end = end
+        self._due.set()
         start = time.monotonic()
         try:
             for thread in (self._reports, self._earlier):
@@ -86,9 +99,7 @@ class Delivery:
     def _report(self, rest: Rest) -> bool:
         more = self.sender.report(rest)
         if not self._begun.is_set():
-            # The relay of `trainyard run` gives no name, because that command has named its run.
-            if name := self.sender.run.get("name"):
-                self._messages.say(f"This is run {name}.")
+            self._messages.say(f"This is run {self.sender.run.get('name') or self.id}.")
             self._hear({})
             self._begun.set()
         return more
@@ -126,7 +137,7 @@ class Delivery:
         self._remove_stale()
         self._begun.wait()
         with closing(self._connect()) as rest:
-            for spool in Spool.abandoned(self._spools) if self._spools else ():
+            for spool in Spool.abandoned(self._spools):
                 try:
                     self._deliver(spool, rest)
                 except Exception as error:

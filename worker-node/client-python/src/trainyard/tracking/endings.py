@@ -1,5 +1,7 @@
 """Finds out how a script ends."""
 
+from __future__ import annotations
+
 import atexit
 import ctypes
 import gc
@@ -12,8 +14,8 @@ from collections.abc import Callable
 from types import FrameType, TracebackType
 from typing import Any
 
-from ..rest import Json
 from . import values
+from .values import Json
 
 Finish = Callable[[Json, float], None]
 """Ends a run, within so many seconds."""
@@ -57,12 +59,16 @@ def _answers_interrupt(error: BaseException) -> bool:
 
 
 def add(finish: Finish) -> None:
-    """Has `finish` called when the process ends."""
+    """Has `finish` called when Python exits."""
     global _hooked
     _open.append(finish)
     if not _hooked:
         _hooked = True
         _ExitHooks()
+
+
+def catch_termination() -> None:
+    """Also finishes the runs at SIGTERM, unless the script handles that signal."""
     if _is_main_thread() and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
         signal.signal(signal.SIGTERM, _terminate)
 
@@ -117,7 +123,9 @@ class _ExitHooks:
         slot = vars(SystemExit)["code"]
 
         def code(error: SystemExit) -> Any:
-            if sys._getframe().f_back is None:
+            caller = sys._getframe().f_back
+            # The copy of this module that `trainyard run` loads can have wrapped this property.
+            if caller is None or (caller.f_back is None and caller.f_code.co_name == "code"):
                 self._end = of(error)
             return slot.__get__(error)
 
@@ -126,8 +134,9 @@ class _ExitHooks:
         ctypes.pythonapi.PyType_Modified(ctypes.py_object(SystemExit))
 
     def _finish(self) -> None:
-        for finish in list(_open):
-            finish(self._end, float("inf"))
+        # The newest comes first, and may begin a run that must be finished, too.
+        while _open:
+            _open.pop()(self._end, float("inf"))
 
     def _forget(self) -> None:
         _open.clear()

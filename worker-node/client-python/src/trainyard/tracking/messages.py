@@ -1,5 +1,7 @@
 """What the script's user is told."""
 
+from __future__ import annotations
+
 import logging
 import os
 import sys
@@ -9,6 +11,7 @@ from contextlib import suppress
 
 _MOST = 100
 _THREAD = "trainyard-"
+PREFIX = "Trainyard: "
 
 
 class Messages:
@@ -29,7 +32,7 @@ class Messages:
         text = text.replace(self._relay, "TRAINYARD_RUN_URL") if self._relay else text
         # A closed pipe must not end the training, and there is nowhere else to say so.
         with suppress(OSError, ValueError, AttributeError, RuntimeError):
-            sys.stderr.write(f"Trainyard: {''.join(filter(str.isprintable, text))}\n")
+            sys.stderr.write(f"{PREFIX}{''.join(filter(str.isprintable, text))}\n")
             sys.stderr.flush()
 
 

@@ -1,5 +1,7 @@
 """Where a script runs."""
 
+from __future__ import annotations
+
 import multiprocessing
 import os
 import re
@@ -8,8 +10,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from ..rest import Json
 from . import values
+from .values import Json
 
 _COMMAND_LENGTH = 7000
 _GIT_SECONDS = 2
@@ -28,10 +30,14 @@ def reports() -> bool:
     return not any(re.fullmatch(r"[1-9]\d*", os.environ.get(name, "")) for name in names)
 
 
-def script() -> Json:
+def command() -> list[str]:
     words = "\0".join([Path(sys.executable or "python").name, *sys.orig_argv[1:]])
+    return values.text(words, _COMMAND_LENGTH).split("\0")
+
+
+def script() -> Json:
     return {
-        "command": values.text(words, _COMMAND_LENGTH).split("\0"),
+        "command": command(),
         "computer": "".join(filter(str.isprintable, socket.gethostname())).strip() or None,
         "commit": _commit(),
     }
@@ -50,7 +56,7 @@ def _commit() -> str | None:
             timeout=_GIT_SECONDS,
             check=True,
         ).stdout
-    except OSError, subprocess.SubprocessError:
+    except (OSError, subprocess.SubprocessError):
         return None
     found = re.search(rb"^# branch\.oid ([0-9a-f]{40,64})", status, re.MULTILINE)
     dirty = "-dirty" if re.search(rb"^[12u] ", status, re.MULTILINE) else ""

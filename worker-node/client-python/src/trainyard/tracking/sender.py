@@ -81,8 +81,7 @@ class Sender:
         try:
             return send(request)
         except TrainyardError as error:
-            # The relay of `trainyard run` names no field.
-            if error.field not in ("name", "tags") and error.code != "INVALID_REQUEST":
+            if error.field not in ("name", "tags"):
                 raise
             run = send({"script": request["script"]})
             self._messages.say(f"The run gets neither its name nor its tags: {error.detail}")

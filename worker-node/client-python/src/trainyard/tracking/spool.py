@@ -1,5 +1,7 @@
 """The folder in which everything of one run waits for its receipt."""
 
+from __future__ import annotations
+
 import hashlib
 import json
 import os
@@ -71,7 +73,7 @@ class Spool:
         """None if it is missing, or if a power cut has left it incomplete."""
         try:
             request: Json = json.loads((self.folder / f"{name}.json").read_bytes())
-        except FileNotFoundError, ValueError:
+        except (FileNotFoundError, ValueError):
             return None
         return request
 

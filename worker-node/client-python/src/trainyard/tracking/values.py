@@ -1,5 +1,7 @@
 """Turns what a script logs into JSON."""
 
+from __future__ import annotations
+
 import argparse
 import dataclasses
 import math
@@ -7,6 +9,8 @@ import sys
 from collections.abc import Callable, Mapping
 from types import SimpleNamespace
 from typing import Any
+
+Json = dict[str, Any]
 
 _PLAIN = (float, int, bool)
 
