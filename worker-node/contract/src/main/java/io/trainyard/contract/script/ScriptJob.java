@@ -29,7 +29,7 @@ public record ScriptJob(
 
   private static final int MAX_ENV_LENGTH = 32_000;
   private static final String RESERVED =
-      "(?i)TRAINYARD_.*|HOME|PATH|MLFLOW_TRACKING_URI|CUDA_(VISIBLE_DEVICES|DEVICE_ORDER)";
+      "(?i)TRAINYARD_.*|HOME|PATH|CUDA_(VISIBLE_DEVICES|DEVICE_ORDER)";
 
   public ScriptJob {
     ScriptLimits.require(isHash(folder), "folder", "The folder must be the id of an archive.");

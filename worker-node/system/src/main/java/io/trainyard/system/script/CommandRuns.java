@@ -54,6 +54,10 @@ final class CommandRuns implements AutoCloseable {
     return first;
   }
 
+  RelayedRun newest() {
+    return trainings.getLast().run;
+  }
+
   void start() {
     first.sender().start(first.batches()::tick, first.batches()::printError, cancelled);
   }

@@ -5,13 +5,14 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptPoint;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * run, each metric belongs to the first that logs it, and copies are left out. Not thread-safe.
  */
 final class MlflowMetrics {
+  /** So many values of a command can be read back. */
+  private static final int MAX_HISTORY = 100_000;
+
   /** One value, in MLflow's fields. */
   record Value(String key, double value, long timestamp, long step) {}
 
@@ -30,25 +34,44 @@ final class MlflowMetrics {
   /** Ranks can also share one run, which each of them then resumes. */
   private final Set<String> resumed = new HashSet<>();
 
+  private final Set<Value> history = new LinkedHashSet<>();
+  private final AtomicInteger remembered;
   private final RelayedRun target;
   private final boolean ranks;
+  private boolean forgets;
 
-  MlflowMetrics(RelayedRun target, boolean ranks) {
+  /** All runs of a command share {@code remembered}, the number of values in their histories. */
+  MlflowMetrics(RelayedRun target, boolean ranks, AtomicInteger remembered) {
     this.target = target;
     this.ranks = ranks;
+    this.remembered = remembered;
   }
 
-  void log(String run, Iterable<JsonNode> metrics) {
-    List<Value> values = new ArrayList<>();
-    metrics.forEach(metric -> values.add(parse(metric)));
-    for (Value value : values) {
-      Curve curve = curves.get(value.key());
-      if (curve != null && isCopy(run, value, curve)) {
-        target.sender().notice("Several ranks log the same metric, so the first counts.");
-      } else {
-        add(run, value, curve);
+  void log(String run, JsonNode metric) {
+    Value value = parse(metric);
+    Curve curve = curves.get(value.key());
+    // To link a value to a model, MLflow logs it again.
+    if (metric.has("model_id") && history.contains(value)) {
+      return;
+    } else if (curve != null && isCopy(run, value, curve)) {
+      target.sender().notice("Several ranks log the same metric, so the first counts.");
+    } else {
+      add(run, value, curve);
+      forgets = remembered.get() >= MAX_HISTORY;
+      if (!forgets && history.add(value)) {
+        remembered.incrementAndGet();
       }
     }
+  }
+
+  /** Never refuses, because {@code log_model} asks for it. */
+  List<Value> history(String key) {
+    if (forgets) {
+      target
+          .sender()
+          .notice("MLflow can read back only the first 100,000 values. The run has them all.");
+    }
+    return history.stream().filter(value -> value.key().equals(key)).toList();
   }
 
   private boolean isCopy(String run, Value value, Curve curve) {

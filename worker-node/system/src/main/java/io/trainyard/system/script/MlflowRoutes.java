@@ -6,64 +6,92 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
-import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The routes of MLflow's tracking API that write a run. All experiments are one. Each of MLflow's
- * runs claims a training, except under a launcher of ranks, where all are one. Thread-safe.
+ * MLflow's tracking API. All experiments are one. Each of MLflow's runs claims a training, except
+ * under a launcher of ranks, where all are one. What cannot be recorded gives a notice, because a
+ * refusal would end the script. Thread-safe.
  */
 final class MlflowRoutes {
   private static final Pattern LAUNCHER =
       Pattern.compile("\\b(torchrun|torch\\.distributed|accelerate|deepspeed|mpirun)\\b(?![_/-])");
+  private static final Pattern READS =
+      Pattern.compile("GET .*|.*/(search|get|list|batchGet|query|metrics)[\\w-]*");
+  private static final String TRACES = "traces";
 
   private final Map<String, MlflowRun> runs = new HashMap<>();
+  private final MlflowModels models = new MlflowModels();
+  private final AtomicInteger history = new AtomicInteger();
+  private final MlflowArtifacts artifacts;
   private final CommandRuns group;
   private final boolean ranks;
   private String experiment = "Default";
 
   MlflowRoutes(CommandRuns group, List<String> command) {
     this.group = group;
+    this.artifacts = new MlflowArtifacts(group.first().spool());
     this.ranks = LAUNCHER.matcher(String.join(" ", command)).find();
   }
 
-  /** An unknown id is that of a run which the script resumes. */
-  private synchronized MlflowRun run(String id, String name) throws IOException {
+  MlflowArtifacts artifacts() {
+    return artifacts;
+  }
+
+  /** An unknown id is that of a run which the script resumes, or of which it sends a copy. */
+  private MlflowRun run(String id, String name) throws IOException {
     String key = ranks ? "" : id;
     MlflowRun run = runs.get(key);
     if (run == null) {
-      run = new MlflowRun(group.claim("mlflow", "", labels -> labels.named(name)), ranks);
+      run = new MlflowRun(group.claim("mlflow", "", old -> old.named(name)), ranks, history);
       runs.put(key, run);
     }
     run.name(name);
     return run;
   }
 
-  /** The path begins with the id of the run. */
-  ScriptFile store(String path, InputStream body) throws IOException {
-    String[] parts = path.split("/", 2);
-    return run(parts[0], "").run().store(parts[parts.length - 1], body);
+  /** Claims no training, so what belongs to none goes to the newest. */
+  private synchronized MlflowRun known(String id) {
+    MlflowRun run = runs.get(ranks ? "" : id);
+    return run == null ? new MlflowRun(group.newest(), ranks, history) : run;
+  }
+
+  Object store(String path, InputStream body) throws IOException {
+    String id = path.split("/", 2)[0];
+    try {
+      if (!id.equals(TRACES)) {
+        artifacts.store(known(id).run(), path, body);
+      }
+    } catch (TrainyardException e) {
+      notice("An artifact of MLflow is left out: " + e.getMessage());
+    }
+    return Map.of();
   }
 
   synchronized Object answer(String route, JsonNode request) throws IOException {
     String id = request.path("run_id").asText(request.path("run_uuid").asText());
+    List<JsonNode> single = List.of(request);
     switch (route) {
-      case "POST runs/log-metric" -> run(id, "").metrics().log(id, List.of(request));
-      case "POST runs/log-parameter" -> run(id, "").param(request);
-      case "POST runs/set-tag" -> run(id, "").tag(request);
-      case "POST runs/delete-tag" -> run(id, "").deleteTag(key(request));
+      case "POST runs/log-metric" -> each(single, logger(id));
+      case "POST runs/log-parameter" -> each(single, run(id, "")::param);
+      case "POST runs/set-tag" -> each(single, run(id, "")::tag);
+      case "POST runs/delete-tag" -> each(single, run(id, "")::deleteTag);
+      case "POST runs/log-inputs" -> each(request.path("datasets"), run(id, "")::dataset);
       case "POST runs/log-batch" -> {
-        MlflowRun run = run(id, "");
-        run.metrics().log(id, request.path("metrics"));
-        request.path("params").forEach(run::param);
-        request.path("tags").forEach(run::tag);
+        each(request.path("tags"), run(id, nameIn(request))::tag);
+        each(request.path("params"), run(id, "")::param);
+        each(request.path("metrics"), logger(id));
       }
+      // The files of a model say all of this.
+      case "POST runs/outputs", "POST runs/log-model" -> {}
       default -> {
         return describe(route, id, request);
       }
@@ -71,11 +99,52 @@ final class MlflowRoutes {
     return Map.of();
   }
 
+  private Consumer<JsonNode> logger(String id) throws IOException {
+    MlflowMetrics metrics = run(id, "").metrics();
+    return metric -> metrics.log(id, metric);
+  }
+
+  private void each(Iterable<JsonNode> items, Consumer<JsonNode> recorder) {
+    for (JsonNode item : items) {
+      try {
+        recorder.accept(item);
+      } catch (TrainyardException e) {
+        notice("A value of MLflow is left out: " + e.getMessage());
+      }
+    }
+  }
+
+  private Object describe(String route, String id, JsonNode request) throws IOException {
+    return switch (route) {
+      case "GET experiments/get", "GET experiments/get-by-name" -> {
+        experiment = request.path("experiment_name").asText(experiment);
+        yield Map.of(
+            "experiment",
+            Map.of("experiment_id", "0", "name", experiment, "lifecycle_stage", "active"));
+      }
+      case "POST experiments/create" -> Map.of("experiment_id", "0");
+      // The script has no earlier runs to find, as on a new server.
+      case "GET experiments/search", "POST experiments/search", "POST runs/search" -> Map.of();
+      case "GET runs/get" -> known(id).view(id);
+      case "GET metrics/get-history" ->
+          Map.of("metrics", known(id).metrics().history(request.path("metric_key").asText()));
+      case "POST runs/create" -> create(request);
+      case "POST runs/update" -> update(id, request);
+      case "POST logged-models" -> models.create(request);
+      case "POST logged-models/search" -> models.search(request.path("filter").asText());
+      default -> route.contains(" logged-models/") ? model(route) : notKept(route, request);
+    };
+  }
+
   private Object create(JsonNode request) throws IOException {
     String id = ScriptRelay.newSecret();
-    MlflowRun run = run(id, request.path("run_name").asText(""));
-    request.path("tags").forEach(run::tag);
+    MlflowRun run = run(id, request.path("run_name").asText(nameIn(request)));
+    each(request.path("tags"), run::tag);
     return run.view(id);
+  }
+
+  private static String nameIn(JsonNode request) {
+    return MlflowRun.tagIn(request, MlflowRun.NAME).orElse("");
   }
 
   private Object update(String id, JsonNode request) throws IOException {
@@ -96,28 +165,45 @@ final class MlflowRoutes {
     return Map.of("run_info", run.info(id));
   }
 
-  private Object describe(String route, String id, JsonNode request) throws IOException {
-    return switch (route) {
-      case "GET experiments/get", "GET experiments/get-by-name" -> {
-        experiment = request.path("experiment_name").asText(experiment);
-        yield Map.of(
-            "experiment",
-            Map.of("experiment_id", "0", "name", experiment, "lifecycle_stage", "active"));
+  /** The parameters and tags of a model repeat those of its run. */
+  private Object model(String route) {
+    boolean wanted = route.matches("(GET|PATCH) logged-models/[^/]+");
+    return wanted ? models.get(route.substring(route.indexOf('/') + 1)) : Map.of();
+  }
+
+  /** Answers with as much as MLflow's client needs to go on. */
+  private Object notKept(String route, JsonNode request) {
+    String name = request.path("name").asText("");
+    // Before it sets an alias or a tag, the client checks that the model is no prompt.
+    if (READS.matcher(route).matches() && !route.equals("GET registered-models/get")) {
+      throw new TrainyardException(
+          ErrorCode.NOT_FOUND,
+          "`trainyard run` cannot answer %s. To use MLflow's own store as well, set MLFLOW_TRACKING_URI."
+              .formatted(Words.printable(route)));
+    }
+    String subject = route.replaceFirst("\\S+ ([^/]*).*", "$1");
+    notice(
+        "MLflow's %s are not kept. To keep them, set MLFLOW_TRACKING_URI to a store of your own."
+            .formatted(
+                switch (subject) {
+                  case "registered-models", "model-versions" -> "entries in the model registry";
+                  case "runs", "experiments" -> "changes to " + subject;
+                  default -> ScriptLimits.shortened(subject, 40);
+                }));
+    return switch (subject) {
+      case "registered-models" -> Map.of("registered_model", Map.of("name", name));
+      case "model-versions" ->
+          Map.of("model_version", Map.of("name", name, "version", "1", "status", "READY"));
+      case TRACES -> {
+        var tags = Map.of("mlflow.artifactLocation", "mlflow-artifacts:/" + TRACES);
+        yield Map.of("trace", Map.of("trace_info", Map.of("tags", tags)));
       }
-      case "POST experiments/create" -> Map.of("experiment_id", "0");
-      // The script has no earlier runs to find, as on a new server.
-      case "GET experiments/search", "POST experiments/search", "POST runs/search" -> Map.of();
-      // Reading claims no training.
-      case "GET runs/get" ->
-          runs.getOrDefault(ranks ? "" : id, new MlflowRun(group.first(), ranks)).view(id);
-      case "POST runs/create" -> create(request);
-      case "POST runs/update" -> update(id, request);
-      default ->
-          throw new TrainyardException(
-              ErrorCode.NOT_FOUND,
-              "`trainyard run` does not support %s. It takes MLflow's metrics, parameters, tags and uploads of artifacts; save a model to a file and pass that to mlflow.log_artifact."
-                  .formatted(Words.printable(route)));
+      default -> Map.of();
     };
+  }
+
+  private void notice(String sentence) {
+    group.first().sender().notice(sentence);
   }
 
   static String key(JsonNode pair) {

@@ -5,10 +5,12 @@ import io.trainyard.contract.script.ScriptLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A run as MLflow's clients see it, who read back what they have logged. Not thread-safe. */
 final class MlflowRun {
-  private static final String RUN_NAME = "mlflow.runName";
+  static final String NAME = "mlflow.runName";
 
   private final Map<String, Object> params = new LinkedHashMap<>();
   private final Map<String, Object> tags = new LinkedHashMap<>();
@@ -17,9 +19,9 @@ final class MlflowRun {
   private final MlflowMetrics metrics;
   private String name = "";
 
-  MlflowRun(RelayedRun run, boolean ranks) {
+  MlflowRun(RelayedRun run, boolean ranks, AtomicInteger history) {
     this.run = run;
-    this.metrics = new MlflowMetrics(run, ranks);
+    this.metrics = new MlflowMetrics(run, ranks, history);
   }
 
   RelayedRun run() {
@@ -72,14 +74,33 @@ final class MlflowRun {
   void tag(JsonNode tag) {
     String key = MlflowRoutes.key(tag);
     String value = remember(tags, tag);
-    if (key.equals(RUN_NAME)) {
+    if (key.equals(NAME)) {
       name(value);
     } else if (!key.startsWith("mlflow.")) {
       run.tag(key, value);
     }
   }
 
-  void deleteTag(String key) {
+  static Optional<String> tagIn(JsonNode tagged, String key) {
+    return tagged
+        .path("tags")
+        .valueStream()
+        .filter(tag -> tag.path("key").asText().equals(key))
+        .map(tag -> tag.path("value").asText())
+        .findFirst();
+  }
+
+  /** The digest tells whether two runs had the same data. */
+  void dataset(JsonNode input) {
+    JsonNode dataset = input.path("dataset");
+    run.batches()
+        .set(
+            "dataset" + tagIn(input, "mlflow.data.context").map("."::concat).orElse(""),
+            dataset.path("name").asText() + " " + dataset.path("digest").asText());
+  }
+
+  void deleteTag(JsonNode tag) {
+    String key = MlflowRoutes.key(tag);
     tags.remove(key);
     run.label(labels -> labels.without(key));
   }

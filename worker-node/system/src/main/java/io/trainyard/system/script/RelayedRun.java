@@ -80,7 +80,12 @@ final class RelayedRun {
     }
   }
 
-  ScriptFile store(String name, InputStream body) throws IOException {
+  /** Looks at a file before it enters the spool, from where it may vanish at once. */
+  interface Reader {
+    void read(Path content) throws IOException;
+  }
+
+  ScriptFile store(String name, InputStream body, Reader reader) throws IOException {
     ScriptFile.checkName(name);
     Path content = spool.newFile();
     MessageDigest hash = Digests.sha256();
@@ -90,6 +95,7 @@ final class RelayedRun {
       if (bytes > ScriptLimits.MAX_FILE_BYTES) {
         throw new IOException("a file of a run can have at most 2 GB");
       }
+      reader.read(content);
       spool.addFile(name, content);
       return new ScriptFile(name, HexFormat.of().formatHex(hash.digest()), bytes);
     } catch (IOException e) {

@@ -26,6 +26,7 @@ record ScriptProcess(
     ProcessBuilder builder =
         new ProcessBuilder(launch.command()).directory(launch.folder().toFile());
     confinement.inherit(builder.environment());
+    MlflowDestination.choose(builder.environment(), launch.folder(), relay);
     prepare(builder.environment(), relay);
     builder.environment().putAll(launch.environment());
     ScriptLaunch.Echo echo = launch.echo();
@@ -74,9 +75,6 @@ record ScriptProcess(
   static void prepare(Map<String, String> variables, String relay) {
     variables.keySet().removeIf(name -> name.toUpperCase(Locale.ROOT).startsWith("TRAINYARD_"));
     variables.put(RUN_URL, relay);
-    variables.put("MLFLOW_TRACKING_URI", relay);
-    // MLflow would print links to pages that the relay does not have.
-    variables.put("MLFLOW_SUPPRESS_PRINTING_URL_TO_STDOUT", "true");
     variables.putIfAbsent("PYTHONUNBUFFERED", "1");
     if (File.separatorChar == '\\') {
       variables.putIfAbsent("PYTHONIOENCODING", "utf-8");

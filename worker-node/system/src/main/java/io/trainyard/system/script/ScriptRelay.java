@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptEnd;
@@ -29,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,8 +39,8 @@ import java.util.regex.Pattern;
  */
 final class ScriptRelay implements AutoCloseable {
   private static final int MAX_BODY_BYTES = 32 << 20;
-  private static final String ARTIFACTS = "/api/2.0/mlflow-artifacts/artifacts/";
-  private static final Pattern MLFLOW = Pattern.compile("^/api/2\\.0/(preview/)?mlflow/");
+  private static final String ARTIFACTS = "/api/2.0/mlflow-artifacts/artifacts";
+  private static final Pattern MLFLOW = Pattern.compile("^/api/[23]\\.0/(preview/)?mlflow/");
 
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(0, 256, 10, TimeUnit.SECONDS, new SynchronousQueue<>());
@@ -96,29 +98,54 @@ final class ScriptRelay implements AutoCloseable {
   private Object route(HttpExchange exchange, String path) throws IOException {
     String method = exchange.getRequestMethod();
     InputStream body = exchange.getRequestBody();
-    if (method.equals("PUT") && path.startsWith(ARTIFACTS)) {
-      return mlflow.store(path.substring(ARTIFACTS.length()), body);
+    Matcher tracking = MLFLOW.matcher(path);
+    if (path.startsWith(ARTIFACTS)) {
+      return artifact(exchange, path.substring(ARTIFACTS.length()).replaceFirst("^/", ""));
+    } else if (tracking.lookingAt()) {
+      return mlflow.answer(
+          method + " " + tracking.replaceFirst(""),
+          method.equals("POST") ? read(body, JsonNode.class) : query(exchange));
     }
     String sender = path.replaceFirst("^/api/v1/runs/([^/]{1,64})/.*", "$1");
     return switch (method + " " + path.replace("/runs/" + sender + "/", "/runs/ID/")) {
       case "POST /api/v1/scripts" -> own.begin(query(exchange), read(body, ScriptRequest.class));
       case "POST /api/v1/runs/ID/batches" -> own.report(sender, read(body, ScriptReport.class));
+      case "POST /api/v1/runs/ID/events" ->
+          own.decode(sender, read(body, TrainyardRoutes.Events.class));
       case "POST /api/v1/runs/ID/end" -> own.end(sender, read(body, ScriptEnd.class));
       case "PUT /api/v1/runs/ID/file" ->
           own.store(sender, query(exchange).path("name").asText(), body);
-      default ->
-          mlflow.answer(
-              method + " " + MLFLOW.matcher(path).replaceFirst(""),
-              method.equals("POST") ? read(body, JsonNode.class) : query(exchange));
+      default -> throw unknown(method, path);
     };
   }
 
-  private static <T> T read(InputStream body, Class<T> type) throws IOException {
-    byte[] json = body.readNBytes(MAX_BODY_BYTES + 1);
-    if (json.length > MAX_BODY_BYTES) {
+  private Object artifact(HttpExchange exchange, String path) throws IOException {
+    return switch (exchange.getRequestMethod()) {
+      case "PUT" -> mlflow.store(path, exchange.getRequestBody());
+      case "GET" ->
+          path.isEmpty()
+              ? mlflow.artifacts().list(query(exchange).path("path").asText())
+              : mlflow.artifacts().open(path);
+      default -> throw unknown(exchange.getRequestMethod(), ARTIFACTS);
+    };
+  }
+
+  private static TrainyardException unknown(String method, String path) {
+    return new TrainyardException(
+        ErrorCode.NOT_FOUND,
+        "`trainyard run` does not support " + Words.printable(method + " " + path) + ".");
+  }
+
+  static byte[] bytes(InputStream body) throws IOException {
+    byte[] bytes = body.readNBytes(MAX_BODY_BYTES + 1);
+    if (bytes.length > MAX_BODY_BYTES) {
       throw new TrainyardException(ErrorCode.BODY_TOO_LARGE, "A request can have at most 32 MB.");
     }
-    return Optional.ofNullable(Json.read(json, type))
+    return bytes;
+  }
+
+  private static <T> T read(InputStream body, Class<T> type) throws IOException {
+    return Optional.ofNullable(Json.read(bytes(body), type))
         .orElseThrow(() -> new TrainyardException(ErrorCode.INVALID_REQUEST, "The body is null."));
   }
 
@@ -144,6 +171,13 @@ final class ScriptRelay implements AutoCloseable {
   }
 
   private static void send(HttpExchange exchange, int status, Object answer) throws IOException {
+    if (answer instanceof InputStream file) {
+      try (file) {
+        exchange.sendResponseHeaders(status, 0);
+        file.transferTo(exchange.getResponseBody());
+      }
+      return;
+    }
     byte[] json = Json.bytes(answer);
     exchange.getResponseHeaders().set("Content-Type", "application/json");
     exchange.sendResponseHeaders(status, json.length);

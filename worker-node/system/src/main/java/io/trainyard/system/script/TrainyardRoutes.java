@@ -1,12 +1,15 @@
 package io.trainyard.system.script;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.system.script.events.EventDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -15,19 +18,39 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the Python client in the master's place, without notices and findings, which the host
  * prints. Thread-safe.
  */
 final class TrainyardRoutes {
+  /**
+   * Serialized events of TensorBoard.
+   *
+   * @param folder of their writer, relative to that of the main writer
+   */
+  record Events(@Nullable String folder, List<byte[]> events) {
+    Events {
+      if (events == null || events.stream().anyMatch(Objects::isNull)) {
+        throw new TrainyardException(ErrorCode.INVALID_REQUEST, "The body needs a list of events.");
+      }
+    }
+  }
+
   /** Each numbers its batches from 1. */
   private static final class Sender {
     final RelayedRun run;
+    final EventDecoder decoder;
     long sequence;
 
     Sender(RelayedRun run) {
+      BatchCutter batches = run.batches();
       this.run = run;
+      this.decoder =
+          new EventDecoder(
+              new EventDecoder.Listener(
+                  batches::add, batches::set, batches::add, run.sender()::notice));
     }
   }
 
@@ -69,6 +92,15 @@ final class TrainyardRoutes {
     }
   }
 
+  Object decode(String id, Events events) {
+    Sender sender = sender(id);
+    String folder = Objects.requireNonNullElse(events.folder(), "");
+    synchronized (sender) {
+      events.events().forEach(event -> sender.decoder.decode(folder, event));
+    }
+    return answer(sender.run, Map.of());
+  }
+
   Object end(String id, ScriptEnd end) {
     RelayedRun run = sender(id).run;
     exit.told(end);
@@ -77,7 +109,7 @@ final class TrainyardRoutes {
   }
 
   ScriptFile store(String id, String name, InputStream body) throws IOException {
-    return sender(id).run.store(name, body);
+    return sender(id).run.store(name, body, _ -> {});
   }
 
   private Sender sender(String id) {

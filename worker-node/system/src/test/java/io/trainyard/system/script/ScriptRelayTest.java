@@ -16,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class ScriptRelayTest {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final String ARTIFACTS = "/api/2.0/mlflow-artifacts/artifacts";
   private static final String MLFLOW = "/api/2.0/mlflow/";
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -123,7 +126,7 @@ class ScriptRelayTest {
               .at("/run/info/run_id")
               .asText();
       log(id, 1, 1);
-      send("PUT", relay.url() + "/api/2.0/mlflow-artifacts/artifacts/" + id + "/a.txt", name);
+      send("PUT", relay.url() + ARTIFACTS + "/" + id + "/a.txt", name);
       update(id, name.equals("fold-0") ? "FAILED" : "FINISHED");
     }
     finish(DONE);
@@ -266,13 +269,67 @@ class ScriptRelayTest {
   @Test
   void aWaitingFileIsReplacedByANewerOne() throws Exception {
     for (String name : List.of("first", "best+1.pt", "best%2B1.pt")) {
-      send("PUT", relay.url() + "/api/2.0/mlflow-artifacts/artifacts/run/" + name, name);
+      send("PUT", relay.url() + ARTIFACTS + "/run/" + name, name);
     }
     spool.remove(spool.nextFile().orElseThrow());
 
     Spool.KeptFile file = spool.nextFile().orElseThrow();
     assertThat(file.name()).isEqualTo("best+1.pt");
     assertThat(Path.of(file.path())).hasContent("best%2B1.pt");
+  }
+
+  @Test
+  void eventsOfTensorBoardBecomePoints() throws Exception {
+    // step: 3, summary { value { tag: "loss", simple_value: 0.5 } }
+    byte[] event = HexFormat.of().parseHex("10032a0d0a0b0a046c6f7373150000003f");
+
+    post(
+        claim("tensorboard", "a", "") + "/events",
+        "{'folder':'','events':['%s']}".formatted(Base64.getEncoder().encodeToString(event)));
+
+    assertThat(points()).containsExactly("3=0.5");
+  }
+
+  @Test
+  void whatMlflowCannotRecordGivesANoticeAndSparesTheRest() throws Exception {
+    post(
+        MLFLOW + "runs/log-batch",
+        "{'run_id':'a','metrics':[7,{'key':'b','value':'x'},{'key':'loss','value':1}]}");
+    post(MLFLOW + "model-versions/create", "{'name':'best'}");
+
+    assertThat(send("PUT", relay.url() + ARTIFACTS + "/a/12:00.txt", "").statusCode())
+        .isEqualTo(200);
+    assertThat(points()).containsExactly("0=1.0");
+    assertThat(master.notices).hasSize(4);
+  }
+
+  @Test
+  void aValueThatMlflowLinksToAModelCountsOnce() throws Exception {
+    String metric = "{'run_id':'a','key':'loss','value':1,'timestamp':5%s}";
+    post(MLFLOW + "runs/log-metric", metric.formatted(""));
+    post(MLFLOW + "runs/log-metric", metric.formatted(",'model_id':'m-1'"));
+
+    assertThat(points()).containsExactly("0=1.0");
+  }
+
+  @Test
+  void eachLoggedModelIsAFolderOfItsRunAndCanBeReadBack() throws Exception {
+    log("a", 1, 1);
+    for (String weights : List.of("early", "late")) {
+      String folder =
+          post(MLFLOW + "logged-models", "{'name':'net','source_run_id':'a'}")
+              .at("/model/info/artifact_uri")
+              .asText()
+              .replace("mlflow-artifacts:", relay.url() + ARTIFACTS);
+      send("PUT", folder + "/data/w.pt", weights);
+    }
+
+    assertThat(send("GET", relay.url() + ARTIFACTS + "?path=a/net", "").body())
+        .contains("\"path\":\"data\"", "\"is_dir\":true");
+    assertThat(send("GET", relay.url() + ARTIFACTS + "/a/net/data/w.pt", "").body())
+        .isEqualTo("early");
+    finish(DONE);
+    assertThat(master.files).isEqualTo(Map.of("net/data/w.pt", "early", "net-2/data/w.pt", "late"));
   }
 
   @ParameterizedTest
@@ -282,10 +339,13 @@ class ScriptRelayTest {
       textBlock =
           """
           POST | /secreT/api/2.0/mlflow/runs/create | {} | 403 | PERMISSION_DENIED
-          POST | /secret/api/2.0/mlflow/logged-models | {} | 404 | does not support POST logged-models
+          GET | /secret/api/2.0/mlflow/model-versions/get | {} | 404 | cannot answer GET model-versions/get
+          POST | /secret/api/3.0/mlflow/traces/search | {} | 404 | cannot answer POST traces/search
+          GET | /secret/api/2.0/mlflow/logged-models/m-1 | {} | 404 | only the models that this script
+          GET | /secret/api/2.0/mlflow-artifacts/artifacts/a/../../lock | {} | 404 | can read back only
+          POST | /secret/api/v1/runs/a/events | {'events':[null]} | 400 | needs a list of events
+          POST | /secret/api/v1/runs/a/events | {'events':['#']} | 400 | Invalid body
           POST | /secret/api/v1/runs/other/cancel | {} | 404 | ENDPOINT_NOT_FOUND
-          POST | /secret/api/2.0/mlflow/runs/log-metric | {'key':'a','value':'x'} | 400 | INVALID_PARAMETER_VALUE
-          POST | /secret/api/2.0/mlflow/runs/log-batch | {'metrics':[7]} | 400 | A key must have
           POST | /secret/api/2.0/mlflow/runs/log-batch | { | 400 | Invalid body
           POST | /secret/api/v1/runs/a/batches | null | 400 | INVALID_REQUEST
           POST | /secret/api/v1/runs/a/batches | {'batches':[{'sequence':0}]} | 400 | numbered from 1
