@@ -5,6 +5,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptMedia;
 import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptReport;
@@ -14,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The run of a script that has reported two points, a line and a setting. */
+/** The run of a script that has reported two points, a line, a text and a setting. */
 record ReportedScript(ScriptsClient scripts, String id) {
+  static final ScriptMedia TEXT = new ScriptMedia.Text("val/sample", 1, 0, "<b>To be</b>");
+
   static ReportedScript begin(TrainyardClient client, String rate) {
     ScriptSpec spec = new ScriptSpec(List.of("python", "train.py"), "laptop", "3f2a9c0", null);
     String id =
@@ -37,7 +40,7 @@ record ReportedScript(ScriptsClient scripts, String id) {
     scripts.report(
         id,
         new ScriptReport(
-            List.of(new ScriptBatch(1, points, output, Map.of("lr", rate), null, null, null, List.of())),
+            List.of(new ScriptBatch(1, points, output, Map.of("lr", rate), null, null, null, List.of(TEXT))),
             null));
   }
 

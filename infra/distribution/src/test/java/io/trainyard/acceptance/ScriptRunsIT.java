@@ -62,6 +62,8 @@ class ScriptRunsIT {
     assertThat(client.runs().logs(copy, 10).lines())
         .extracting(LogLine::message)
         .containsExactly("epoch 1");
+    assertThat(client.scripts().media(copy, "val/sample", 1).items())
+        .containsExactly(ReportedScript.TEXT);
     cluster.succeed("files", copy, "-o", folder.toString());
     assertThat(folder.resolve("out/weights.pt")).hasContent("weights");
     assertThat(folder.resolve("out/.pt")).isEmptyFile();
@@ -78,6 +80,7 @@ class ScriptRunsIT {
 
     assertThat(cluster.succeed("show", second).out())
         .contains("python train.py", "lr: 0.2", "=val/Top1: NaN", "exit code 3")
+        .containsPattern("val/sample +text +1 +1")
         .doesNotContain("MLP", "batch size");
     assertThat(cluster.succeed("compare", first, second).out())
         .containsPattern("config.lr +0.1 +0.2")

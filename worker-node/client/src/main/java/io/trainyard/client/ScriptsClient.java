@@ -4,6 +4,7 @@ import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Timer;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
@@ -41,8 +42,8 @@ public final class ScriptsClient {
   }
 
   public ScriptReceipt report(String runId, ScriptReport report) {
-    return calls.json(
-        Call.of(Route.SCRIPT_BATCHES, runId).json(report).asRepeatable(), ScriptReceipt.class);
+    Call call = Call.of(Route.SCRIPT_BATCHES, runId).bytes("application/json", Json.compact(report));
+    return calls.json(call.asRepeatable(), ScriptReceipt.class);
   }
 
   /** Returns the run of a training of the command whose own run this is. It begins if necessary. */

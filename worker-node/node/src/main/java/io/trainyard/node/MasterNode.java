@@ -145,7 +145,8 @@ final class MasterNode {
             shared.log(),
             sender("scripts", StoredScriptTelemetry.TIMEOUT),
             archiver,
-            history.samples());
+            history.samples(),
+            history.table());
     ScriptTracker scripts = startScripts(telemetry);
     RunService runs =
         new RunService(

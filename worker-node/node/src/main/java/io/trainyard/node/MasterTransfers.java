@@ -26,6 +26,7 @@ import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.MetricPosition;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -182,6 +183,11 @@ final class MasterTransfers
   @Override
   public void appendLogs(List<LogLine> lines) {
     history.table().appendLogs(lines).join();
+  }
+
+  @Override
+  public MediaTable media() {
+    return history.table().media();
   }
 
   @Override

@@ -17,12 +17,12 @@ public final class LiveFindings {
   }
 
   /**
-   * Prints the findings of a metric that are new.
+   * Prints the findings of a metric that are new. Those of a script are lines of its log.
    *
    * @param beforePrinting clears the line, if a progress bar is on it
    */
   public void show(Metric metric, Runnable beforePrinting) {
-    if (metric instanceof Metric.Iteration point && point.findings() != null) {
+    if (metric instanceof Metric.Iteration point && point.script() == null && point.findings() != null) {
       for (Finding finding : point.findings()) {
         if (shown.add(point.runId() + " " + finding.code())) {
           beforePrinting.run();

@@ -18,7 +18,9 @@ import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.RunChanges;
+import io.trainyard.contract.script.RunMedia;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +45,9 @@ public final class RunShowCommand extends ClusterCommand {
         RunExtras.of(context, "the layers", runs -> runs.network(view.runId()))
             .map(all -> withOneSample(all, json ? Optional.empty() : all.citedSample()));
     Optional<RunChanges.Effect> effect = RunExtras.effect(context, view);
+    Optional<RunMedia> media = RunExtras.media(context, view);
     if (json) {
-      return answer(new ShownRun(view, network.orElse(null), effect.orElse(null)));
+      return answer(new ShownRun(view, network.orElse(null), effect.orElse(null), media.orElse(null)));
     }
     String dataset =
         context.datasetNames(json, view.asTraining().map(TrainingWork::dataset).stream()).of(view);
@@ -55,6 +58,7 @@ public final class RunShowCommand extends ClusterCommand {
         result == null ? network.map(RunNetwork::findings).orElse(List.of()) : List.of(),
         effect.orElse(null));
     new RunDetailsPrinter(view, context.terminal(), context.times(), dataset, assessment).print();
+    media.filter(all -> !all.series().isEmpty()).ifPresent(this::printMedia);
     String unit = view.script() == null ? "iteration " : "step ";
     network.filter(known -> !known.layers().isEmpty()).ifPresent(known -> printLayers(known, unit));
     return ExitCode.OK;
@@ -64,7 +68,8 @@ public final class RunShowCommand extends ClusterCommand {
   record ShownRun(
       @JsonUnwrapped RunView run,
       @Nullable RunNetwork network,
-      RunChanges.@Nullable Effect effect) {}
+      RunChanges.@Nullable Effect effect,
+      @Nullable RunMedia media) {}
 
   /** Takes the newest sample, unless a finding quotes the figures of another one. */
   private static RunNetwork withOneSample(RunNetwork all, Optional<NetworkSample> cited) {
@@ -83,6 +88,20 @@ public final class RunShowCommand extends ClusterCommand {
     if (effect != null || !warnings.isEmpty()) {
       context.terminal().print("");
     }
+  }
+
+  private void printMedia(RunMedia media) {
+    Table table = new Table("NAME", "KIND", ">STEPS", ">LAST STEP");
+    for (RunMedia.Series series : media.series()) {
+      table.row(
+          series.name(),
+          series.kind().name().toLowerCase(Locale.ROOT),
+          QuantityFormat.count(series.steps().size()),
+          QuantityFormat.count(series.steps().getLast()));
+    }
+    context.terminal().print("");
+    context.terminal().print("Pictures, texts and histograms:");
+    context.terminal().print(table);
   }
 
   private void printLayers(RunNetwork network, String unit) {

@@ -17,7 +17,6 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptView;
-import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.system.script.queue.FileList;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,7 +116,9 @@ public record QueuedScript(
     @Override
     public void on(StreamEvent event) {
       TerminalOutput terminal = script.context().terminal();
-      if (event instanceof StreamEvent.Log log) {
+      if (event instanceof StreamEvent.Log log && ScriptOutput.isFinding(log.line())) {
+        script.messages().say(log.line().message());
+      } else if (event instanceof StreamEvent.Log log) {
         Consumer<String> print =
             script.json() || log.line().logger().equals(ScriptOutput.ERROR_LOGGER)
                 ? terminal::notice
@@ -125,10 +126,6 @@ public record QueuedScript(
         print.accept(Words.safe(log.line().message()));
       } else if (event instanceof StreamEvent.Change changed) {
         show(changed.change());
-      } else if (event instanceof StreamEvent.Point point
-          && point.metric() instanceof Metric.Iteration batch
-          && batch.findings() != null) {
-        script.messages().warn("Warning", batch.findings());
       } else if (event instanceof StreamEvent.Gap || event instanceof StreamEvent.Reset) {
         script.messages().say("Some lines may be missing here; `trainyard logs` has them.");
       } else if (lost

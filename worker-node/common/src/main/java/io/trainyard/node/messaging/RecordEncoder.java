@@ -11,6 +11,6 @@ public final class RecordEncoder {
   private RecordEncoder() {}
 
   public static NewRecord encode(Partition partition, @Nullable String key, Object value) {
-    return new NewRecord(partition, key, RecordCodec.headerValue(), Json.bytes(value));
+    return new NewRecord(partition, key, RecordCodec.headerValue(), Json.compact(value));
   }
 }

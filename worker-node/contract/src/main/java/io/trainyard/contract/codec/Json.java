@@ -14,7 +14,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -69,11 +71,28 @@ public final class Json {
     LENIENT.getFactory().setCharacterEscapes(new JsonEscapes());
   }
 
+  private static final ObjectWriter PLAIN = LENIENT.writer();
+  private static final ObjectWriter COMPACT = PLAIN.withAttribute(Json.class, "compact");
+
   private Json() {}
 
   public static byte[] bytes(Object value) {
+    return write(PLAIN, value);
+  }
+
+  /** As {@link #bytes}, but with the points of scripts packed. Not for what users read. */
+  public static byte[] compact(Object value) {
+    return write(COMPACT, value);
+  }
+
+  /** Tells a serializer whether it writes for {@link #compact}. */
+  public static boolean isCompact(SerializerProvider provider) {
+    return provider.getAttribute(Json.class) != null;
+  }
+
+  private static byte[] write(ObjectWriter writer, Object value) {
     try {
-      return LENIENT.writeValueAsBytes(value);
+      return writer.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass(), e);
     }

@@ -1,6 +1,8 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.telemetry.Metric.WorkerLoad;
 import java.util.List;
@@ -16,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ScriptBatch(
     long sequence,
-    List<ScriptPoint> points,
+    @JsonSerialize(using = PackedPoints.Writer.class)
+        @JsonDeserialize(using = PackedPoints.Reader.class)
+        List<ScriptPoint> points,
     @Nullable ScriptOutput output,
     @Nullable Map<String, String> config,
     @Nullable NetworkSample network,
@@ -25,8 +29,12 @@ public record ScriptBatch(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScriptMedia> media) {
   public ScriptBatch {
     ScriptLimits.require(sequence >= 1, "sequence", "Batches are numbered from 1.");
-    points = points == null ? List.of() : List.copyOf(points);
+    points = points == null ? List.of() : PackedPoints.copyOf(points);
     config = config == null ? null : Map.copyOf(config);
     media = media == null ? List.of() : List.copyOf(media);
+  }
+
+  public ScriptBatch withPoints(List<ScriptPoint> others) {
+    return new ScriptBatch(sequence, others, output, config, network, probe, load, media);
   }
 }

@@ -1,6 +1,8 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ScriptData(
-    List<ScriptPoint> points,
+    @JsonSerialize(using = PackedPoints.Writer.class)
+        @JsonDeserialize(using = PackedPoints.Reader.class)
+        List<ScriptPoint> points,
     @Nullable ScriptProbe probe,
     @Nullable String loss,
     @Nullable String validationLoss) {
   public ScriptData {
-    points = List.copyOf(points);
+    points = PackedPoints.copyOf(points);
   }
 }

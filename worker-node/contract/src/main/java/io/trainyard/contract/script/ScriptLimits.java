@@ -18,9 +18,6 @@ public final class ScriptLimits {
   /** A batch must fit into one record of the log, together with its findings. */
   public static final int MAX_BATCH_BYTES = 400_000;
 
-  /** Beyond this, a run's batches wait at their sender. */
-  public static final int MAX_VALUES_PER_SECOND = 20_000;
-
   public static final int MAX_PICTURE_BYTES = 250_000;
 
   /** The most pixels in the width and in the height. */

@@ -24,6 +24,9 @@ public sealed interface ScriptMedia {
   /** Milliseconds since 1970. */
   long at();
 
+  /** Returns it with its text, caption or bins reduced to the {@link ScriptLimits}. */
+  ScriptMedia shortened();
+
   default Kind kind() {
     return switch (this) {
       case Picture _ -> Kind.PICTURE;
@@ -54,12 +57,25 @@ public sealed interface ScriptMedia {
     public Picture {
       require(name, step, data != null, "A picture needs its data.");
     }
+
+    @Override
+    public Picture shortened() {
+      return caption == null
+          ? this
+          : new Picture(
+              name, step, at, data, ScriptLimits.shortened(caption, ScriptLimits.MAX_CAPTION_LENGTH));
+    }
   }
 
   /** Plain text, which is never shown as markup. */
   record Text(String name, long step, long at, String text) implements ScriptMedia {
     public Text {
       require(name, step, text != null, "A text needs its text.");
+    }
+
+    @Override
+    public Text shortened() {
+      return new Text(name, step, at, ScriptLimits.shortened(text, ScriptLimits.MAX_TEXT_LENGTH));
     }
   }
 
@@ -77,7 +93,8 @@ public sealed interface ScriptMedia {
     }
 
     /** Joins neighbouring bins until at most {@link ScriptLimits#MAX_HISTOGRAM_BINS} are left. */
-    public Histogram merged() {
+    @Override
+    public Histogram shortened() {
       int width = Math.ceilDiv(counts.size(), ScriptLimits.MAX_HISTOGRAM_BINS);
       List<Double> fewerEdges = new ArrayList<>(List.of(edges.getFirst()));
       List<Double> sums = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.telemetry.LogLine;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,15 @@ public record ScriptOutput(long first, long at, List<String> lines, @Nullable Se
   /** The logger of such lines in the run's log. */
   public static final String ERROR_LOGGER = "stderr";
 
+  /** The logger of a finding that the master has added to the log; its code follows. */
+  public static final String FINDING_LOGGER = "finding.";
+
   public ScriptOutput {
     lines = List.copyOf(lines);
+  }
+
+  public static boolean isFinding(LogLine line) {
+    return line.logger().startsWith(FINDING_LOGGER);
   }
 
   public boolean isError(int place) {

@@ -12,10 +12,20 @@ import java.util.Objects;
  */
 public record ScriptPoint(long step, long at, Map<String, Double> values) {
   public ScriptPoint {
+    Map<String, Double> copy = values == null ? null : copyOf(values);
     ScriptLimits.require(
-        step >= 0 && values != null && values.values().stream().allMatch(Objects::nonNull),
+        step >= 0 && copy != null && !copy.containsValue(null),
         "points",
         "A point needs a step of at least 0, and a number for each name.");
-    values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    values = Objects.requireNonNull(copy);
+  }
+
+  /** Most points have one value, which needs no hash table. */
+  private static Map<String, Double> copyOf(Map<String, Double> values) {
+    if (values.size() != 1) {
+      return Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    }
+    Map.Entry<String, Double> only = values.entrySet().iterator().next();
+    return Collections.singletonMap(only.getKey(), only.getValue());
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
  *   <li>{@code runs/ID/run.json}, an {@link EndedRun}
  *   <li>{@code runs/ID/metrics.jsonl} and {@code runs/ID/logs.jsonl}, one metric or log line per
  *       line
+ *   <li>{@code runs/ID/media.jsonl} for a script, one picture, text or histogram per line
  *   <li>{@code datasets/ID.json}, a dataset as in REST answers
  *   <li>{@code blobs/SHA-256}, the files: models, checkpoints, weights of encoders, files of
  *       scripts, dataset manifests and chunks
@@ -63,6 +64,10 @@ public record ExportIndex(
 
   public static String logs(String run) {
     return RUNS + run + "/logs.jsonl";
+  }
+
+  public static String media(String run) {
+    return RUNS + run + "/media.jsonl";
   }
 
   public static String dataset(String id) {

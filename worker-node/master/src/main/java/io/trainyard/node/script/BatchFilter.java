@@ -4,6 +4,7 @@ import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.Secrets;
+import io.trainyard.store.table.StoredMedia;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,16 +32,31 @@ final class BatchFilter {
     this.config = new HashMap<>(knownConfig);
   }
 
-  List<ScriptPoint> points(ScriptBatch batch) {
+  List<ScriptPoint> points(List<ScriptPoint> sent) {
     List<ScriptPoint> points = new ArrayList<>();
-    for (ScriptPoint point : batch.points()) {
-      Map<String, Double> values = new LinkedHashMap<>(point.values());
-      values.keySet().removeIf(name -> !admits("metric", name, names, ScriptLimits.MAX_NAMES));
-      if (!values.isEmpty()) {
-        points.add(new ScriptPoint(point.step(), point.at(), values));
+    for (ScriptPoint point : sent) {
+      ScriptPoint kept = names.containsAll(point.values().keySet()) ? point : admitted(point);
+      if (!kept.values().isEmpty()) {
+        points.add(kept);
       }
     }
     return points;
+  }
+
+  private ScriptPoint admitted(ScriptPoint point) {
+    Map<String, Double> values = new LinkedHashMap<>(point.values());
+    values.keySet().removeIf(name -> !admits("metric", name, names, ScriptLimits.MAX_NAMES));
+    return new ScriptPoint(point.step(), point.at(), values);
+  }
+
+  List<StoredMedia> media(ScriptBatch batch, MediaFilter limits) {
+    List<StoredMedia> kept = new ArrayList<>();
+    for (int place = 0; place < batch.media().size(); place++) {
+      limits
+          .admit(new StoredMedia(batch.sequence(), place, batch.media().get(place)), this::notice)
+          .ifPresent(kept::add);
+    }
+    return kept;
   }
 
   /** Returns the settings that the run does not have yet. */

@@ -1,15 +1,19 @@
 package io.trainyard.node.script;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptOutput;
+import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.run.Run;
+import io.trainyard.store.table.MediaTable;
+import io.trainyard.store.table.StoredMedia;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,18 +30,21 @@ import org.jspecify.annotations.Nullable;
 final class ScriptInbox {
   private static final Duration DIAGNOSIS_INTERVAL = Duration.ofSeconds(2);
 
-  /** A sender that was cut off may catch up with this many seconds' worth of values at once. */
-  private static final int BURST_SECONDS = 10;
+  /** The further batches of a report wait at their sender, so that it is answered in time. */
+  static final int MAX_VALUES_PER_REPORT = 500_000;
+
+  /** What follows from the stored batches. */
+  private record Known(ScriptProgress progress, LoggedFindings findings, MediaFilter media) {
+    long sequence() {
+      return progress.series().sequence();
+    }
+  }
 
   private final ScriptTelemetry telemetry;
   private final Consumer<ScriptEvent> journal;
   private final Clock clock;
-  private @Nullable ScriptProgress progress;
+  private @Nullable Known cached;
   private Instant nextDiagnosis = Instant.MIN;
-
-  /** The values so far would have arrived by then at the highest rate. */
-  private Instant paidUntil = Instant.MIN;
-
   private volatile Instant contact;
   private volatile @Nullable ScriptSummary summary;
 
@@ -59,58 +66,49 @@ final class ScriptInbox {
 
   synchronized ScriptReceipt receive(Run run, List<ScriptBatch> batches) {
     contact = clock.instant();
-    if (progress != null
+    if (cached != null
         && !batches.isEmpty()
-        && batches.get(0).sequence() > progress.series().sequence() + 1) {
+        && batches.getFirst().sequence() > cached.sequence() + 1) {
       // Another master has received the batches in between.
-      progress = null;
+      cached = null;
     }
-    ScriptProgress known = progress(run);
+    Known known = known(run);
+    ScriptProgress progress = known.progress();
     BatchFilter filter =
-        new BatchFilter(known.series().names(), Objects.requireNonNull(run.script()).config());
+        new BatchFilter(progress.series().names(), Objects.requireNonNull(run.script()).config());
     // If storing fails, only the log knows which of the batches count.
-    progress = null;
+    cached = null;
     store(run, batches, known, filter);
-    progress = known;
-    summary = known.summary();
-    return new ScriptReceipt(
-        known.series().sequence(), run.state(), filter.notices(), known.findings());
+    cached = known;
+    summary = progress.summary();
+    return new ScriptReceipt(known.sequence(), run.state(), filter.notices(), progress.findings());
   }
 
-  private void store(Run run, List<ScriptBatch> batches, ScriptProgress known, BatchFilter filter) {
+  private void store(Run run, List<ScriptBatch> batches, Known known, BatchFilter filter) {
     List<LogLine> lines = new ArrayList<>();
     List<Metric.Iteration> metrics = new ArrayList<>();
+    List<StoredMedia> media = new ArrayList<>();
     Map<String, String> config = new TreeMap<>();
+    long values = 0;
     for (ScriptBatch batch : batches) {
-      if (batch.sequence() <= known.series().sequence()) {
-        continue;
+      if (batch.sequence() > known.sequence() && values < MAX_VALUES_PER_REPORT) {
+        List<ScriptPoint> sent = List.copyOf(batch.points());
+        values += sent.stream().mapToLong(point -> Math.max(1, point.values().size())).sum();
+        config.putAll(filter.changedConfig(batch));
+        media.addAll(filter.media(batch, known.media()));
+        addLines(run, batch.output(), lines);
+        Instant now = clock.instant();
+        metrics.add(known.progress().add(run, batch, filter.points(sent), isDiagnosisDue(), now));
+        lines.addAll(known.findings().newLines(run, known.progress().findings(), now));
       }
-      if (!isWithinRate(batch)) {
-        filter.notice(
-            "The script logs more than %,d values a second, so its charts fall behind."
-                .formatted(ScriptLimits.MAX_VALUES_PER_SECOND));
-        break;
-      }
-      config.putAll(filter.changedConfig(batch));
-      addLines(run, batch.output(), lines);
-      metrics.add(known.add(run, batch, filter.points(batch), isDiagnosisDue(), clock.instant()));
     }
     if (!config.isEmpty()) {
       journal.accept(new ScriptEvent.ScriptUpdated(run.id(), config, null, null, null));
     }
-    telemetry.append(lines, metrics);
-  }
-
-  private boolean isWithinRate(ScriptBatch batch) {
-    Instant now = clock.instant();
-    if (paidUntil.isAfter(now.plusSeconds(BURST_SECONDS))) {
-      return false;
+    if (!media.isEmpty()) {
+      telemetry.media().append(run.id(), media);
     }
-    long values = batch.points().stream().mapToLong(point -> point.values().size()).sum();
-    paidUntil =
-        (paidUntil.isAfter(now) ? paidUntil : now)
-            .plus(Duration.ofSeconds(values).dividedBy(ScriptLimits.MAX_VALUES_PER_SECOND));
-    return true;
+    telemetry.append(lines, metrics);
   }
 
   private boolean isDiagnosisDue() {
@@ -137,9 +135,12 @@ final class ScriptInbox {
 
   /** Writes the last values and the findings into the journal, unless it has them. */
   synchronized void conclude(Run run) {
-    ScriptProgress known = progress(run);
-    var _ = known.diagnose(true);
-    ScriptSummary last = known.summary();
+    Known known = known(run);
+    var _ = known.progress().diagnose(true);
+    ScriptSummary last = known.progress().summary();
+    cached = null;
+    telemetry.append(known.findings().newLines(run, last.findings(), clock.instant()), List.of());
+    cached = known;
     summary = last;
     if (!Json.text(last).equals(Json.text(Objects.requireNonNull(run.script()).summary()))) {
       journal.accept(new ScriptEvent.ScriptUpdated(run.id(), null, null, last, null));
@@ -148,20 +149,33 @@ final class ScriptInbox {
 
   /** Returns whether another master has received batches since this one has last looked. */
   synchronized boolean reportsElsewhere(Run run) {
-    boolean loaded = progress != null;
-    long before = progress(run).series().sequence();
-    progress = null;
-    boolean newer = loaded && progress(run).series().sequence() > before;
+    boolean loaded = cached != null;
+    long before = known(run).sequence();
+    cached = null;
+    boolean newer = loaded && known(run).sequence() > before;
     contact = newer ? clock.instant() : contact;
     return newer;
   }
 
-  private ScriptProgress progress(Run run) {
-    if (progress == null) {
-      telemetry.awaitHistory(run.id());
-      progress = new ScriptProgress(telemetry.series(run.id()), telemetry.reports(run.id()));
+  private Known known(Run run) {
+    if (cached == null) {
+      cached = load(run);
     }
-    progress.configure(run);
-    return progress;
+    cached.progress().configure(run);
+    return cached;
+  }
+
+  private Known load(Run run) {
+    telemetry.awaitHistory(run.id());
+    SeriesSample series = telemetry.series(run.id());
+    // The media of a batch whose metric was not stored will be sent again.
+    List<MediaTable.Entry> media =
+        telemetry.media().entries(run.id()).stream()
+            .filter(entry -> entry.batch() <= series.sequence())
+            .toList();
+    return new Known(
+        new ScriptProgress(series, telemetry.reports(run.id())),
+        new LoggedFindings(run, telemetry),
+        new MediaFilter(media));
   }
 }

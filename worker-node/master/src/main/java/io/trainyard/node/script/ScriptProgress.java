@@ -5,6 +5,7 @@ import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.script.PackedPoints;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptPoint;
@@ -113,7 +114,7 @@ final class ScriptProgress {
         probe == null ? null : probe.learningRate(),
         batch.network(),
         changed || batch.network() != null ? findings : null,
-        new ScriptData(points, probe, losses.training(), losses.validation()));
+        new ScriptData(PackedPoints.of(points), probe, losses.training(), losses.validation()));
   }
 
   private void measure(@Nullable NetworkSample sample, @Nullable ScriptProbe probe) {

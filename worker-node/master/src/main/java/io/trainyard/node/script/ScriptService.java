@@ -7,11 +7,14 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptMedia;
+import io.trainyard.contract.script.ScriptMediaList;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
@@ -28,13 +31,20 @@ import io.trainyard.node.service.Scripts;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
+import io.trainyard.store.table.MediaTable;
+import io.trainyard.store.table.StoredMedia;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the requests about scripts. Blocking; safe for use by any thread. */
@@ -94,13 +104,14 @@ public record ScriptService(
   @Override
   public ScriptReceipt report(String runId, ScriptReport report) {
     for (ScriptBatch batch : report.batches()) {
-      Complete.lacks(batch)
+      // Points are complete by their constructor, and there are many.
+      Complete.lacks(batch.withPoints(List.of()))
           .ifPresent(field -> {
             throw new TrainyardException(
                 ErrorCode.INVALID_REQUEST, "The report lacks " + field + ".");
           });
       // Senders count in their own JSON, which may be a little shorter.
-      if (Json.bytes(batch).length > 2 * ScriptLimits.MAX_BATCH_BYTES) {
+      if (Json.compact(batch).length > 2 * ScriptLimits.MAX_BATCH_BYTES) {
         throw new TrainyardException(
             ErrorCode.BODY_TOO_LARGE,
             "A batch can have at most " + ScriptLimits.MAX_BATCH_BYTES + " bytes.");
@@ -110,7 +121,33 @@ public record ScriptService(
     if (report.unsent() != null) {
       tracker.append(new ScriptEvent.ScriptUpdated(runId, null, null, null, report.unsent()));
     }
-    return tracker.inbox(run).receive(run, report.batches());
+    ScriptReceipt receipt = tracker.inbox(run).receive(run, report.batches());
+    if (journal.registry().find(runId).isEmpty()) {
+      // The run was deleted while its media were written.
+      telemetry.media().remove(runId);
+    }
+    return receipt;
+  }
+
+  @Override
+  public RunMedia media(String runId) {
+    Map<String, Map<ScriptMedia.Kind, SortedSet<Long>>> steps = new TreeMap<>();
+    for (MediaTable.Entry entry : telemetry.media().entries(script(runId).id())) {
+      steps
+          .computeIfAbsent(entry.name(), _ -> new EnumMap<>(ScriptMedia.Kind.class))
+          .computeIfAbsent(entry.kind(), _ -> new TreeSet<>())
+          .add(entry.step());
+    }
+    List<RunMedia.Series> series = new ArrayList<>();
+    steps.forEach((name, kinds) ->
+        kinds.forEach((kind, at) -> series.add(new RunMedia.Series(name, kind, List.copyOf(at)))));
+    return new RunMedia(series);
+  }
+
+  @Override
+  public ScriptMediaList media(String runId, String name, long step) {
+    List<StoredMedia> stored = telemetry.media().atStep(script(runId).id(), name, step);
+    return new ScriptMediaList(stored.stream().map(StoredMedia::item).toList());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.store.table.MediaTable;
 import java.util.List;
 
 /**
@@ -20,6 +21,12 @@ public interface ScriptTelemetry {
 
   /** Returns when the history has everything of this run that the log has now. */
   void awaitHistory(String runId);
+
+  /** The last lines of an attempt in the history. */
+  List<LogLine> lastLines(String runId, int attempt, int limit);
+
+  /** Media bypass the log, so that its readers need not skip them. */
+  MediaTable media();
 
   SeriesSample series(String runId);
 

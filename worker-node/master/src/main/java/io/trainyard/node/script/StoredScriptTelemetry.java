@@ -13,6 +13,8 @@ import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
+import io.trainyard.store.table.MediaTable;
+import io.trainyard.store.table.RunHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes the batches of scripts into the log, and reads them from the run history. */
 public record StoredScriptTelemetry(
-    RecordLog log, RecordSender sender, TelemetryArchiver archiver, SampledMetrics samples)
+    RecordLog log, RecordSender sender, TelemetryArchiver archiver, SampledMetrics samples, RunHistory history)
     implements ScriptTelemetry {
   /** Clients expect an answer within 10 s. */
   public static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -56,6 +58,16 @@ public record StoredScriptTelemetry(
   @Override
   public void awaitHistory(String runId) {
     await(archiver.whenStored(List.of(runId)));
+  }
+
+  @Override
+  public List<LogLine> lastLines(String runId, int attempt, int limit) {
+    return history.lastLines(runId, attempt, limit);
+  }
+
+  @Override
+  public MediaTable media() {
+    return history.media();
   }
 
   @Override

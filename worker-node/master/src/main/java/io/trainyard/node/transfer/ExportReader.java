@@ -131,6 +131,10 @@ final class ExportReader implements AutoCloseable {
     return index;
   }
 
+  boolean has(String name) {
+    return entries.containsKey(name);
+  }
+
   /** Returns the value; throws INVALID_EXPORT if a field is missing. */
   static <T> T requireComplete(@Nullable T value) {
     if (value == null) {

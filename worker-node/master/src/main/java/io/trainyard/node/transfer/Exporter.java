@@ -27,6 +27,7 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunViews;
 import io.trainyard.node.service.ExportRequest;
+import io.trainyard.store.table.MediaTable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -65,6 +66,8 @@ public record Exporter(
 
     /** Returns the last log lines, the oldest first. */
     List<LogLine> lastLogLines(Run run);
+
+    MediaTable media();
 
     DatasetView dataset(String ref);
 
@@ -193,6 +196,12 @@ public record Exporter(
     writer.add(
         ExportIndex.logs(run.id()),
         out -> source.lastLogLines(run).forEach(line -> writeLine(line, out)));
+    if (run.isScript()) {
+      writer.add(
+          ExportIndex.media(run.id()),
+          out ->
+              source.media().forEachPage(run.id(), page -> page.forEach(it -> writeLine(it, out))));
+    }
   }
 
   /** With the weights, the model can predict in a cluster without internet access. */
@@ -205,7 +214,7 @@ public record Exporter(
 
   private static void writeLine(Object value, OutputStream out) {
     try {
-      out.write(Json.bytes(value));
+      out.write(Json.compact(value));
       out.write('\n');
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -8,6 +8,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.dataset.ImportableDataset;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.table.MediaTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -25,6 +26,8 @@ public interface ImportDestination {
   void appendMetrics(List<Metric> metrics);
 
   void appendLogs(List<LogLine> lines);
+
+  MediaTable media();
 
   void removeHistory(String runId);
 }

@@ -16,7 +16,9 @@ import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
 import io.trainyard.data.item.ChunkSize;
 import io.trainyard.node.dataset.ImportableDataset;
 import io.trainyard.node.messaging.Journal;
+import io.trainyard.node.script.MediaFilter;
 import io.trainyard.store.log.RecordLog;
+import io.trainyard.store.table.StoredMedia;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -115,6 +117,19 @@ public record Importer(Journal journal, ImportDestination destination) {
   private static void checkHistory(ExportReader export, String run) throws IOException {
     forEachValue(export, ExportIndex.metrics(run), Metric.class, ExportReader::requireComplete);
     forEachValue(export, ExportIndex.logs(run), LogLine.class, ExportReader::requireComplete);
+    if (export.has(ExportIndex.media(run))) {
+      MediaFilter limits = new MediaFilter(List.of());
+      forEachValue(export, ExportIndex.media(run), StoredMedia.class, it -> check(it, limits));
+    }
+  }
+
+  private static void check(StoredMedia media, MediaFilter limits) {
+    var _ =
+        limits.admit(
+            ExportReader.requireComplete(media),
+            _ -> {
+              throw new InvalidExportException("has a picture, text or histogram beyond the limits");
+            });
   }
 
   static <T> void forEachValue(
@@ -140,7 +155,8 @@ public record Importer(Journal journal, ImportDestination destination) {
   }
 
   static boolean isOfScript(@Nullable Object value) {
-    return value instanceof Metric.Iteration point && point.script() != null;
+    return value instanceof StoredMedia
+        || (value instanceof Metric.Iteration point && point.script() != null);
   }
 
   private ImportedDataset importDataset(ImportableDataset dataset) {

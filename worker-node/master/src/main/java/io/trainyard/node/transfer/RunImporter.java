@@ -18,6 +18,7 @@ import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.search.RunIds;
 import io.trainyard.store.blob.BlobKind;
+import io.trainyard.store.table.StoredMedia;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class RunImporter {
   private static final int BATCH_SIZE = 500;
 
-  /** A metric of a script can have thousands of points. */
+  /** A metric of a script can have thousands of points, and its pictures are as large. */
   private static final int SCRIPT_BATCH_SIZE = 20;
 
   private final Journal journal;
@@ -128,6 +129,13 @@ final class RunImporter {
           destination::appendMetrics);
       appendInBatches(
           ExportIndex.logs(exported), LogLine.class, l -> l.ofRun(id), destination::appendLogs);
+      if (export.has(ExportIndex.media(exported))) {
+        appendInBatches(
+            ExportIndex.media(exported),
+            StoredMedia.class,
+            StoredMedia::shortened,
+            media -> destination.media().append(id, media));
+      }
     } catch (IOException | RuntimeException e) {
       removeHistory(id, e);
       throw e;

@@ -7,6 +7,7 @@ import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.store.table.MediaTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.Objects;
 public final class InMemoryTelemetry implements ScriptTelemetry {
   final List<LogLine> lines = new ArrayList<>();
   final List<Metric.Iteration> metrics = new ArrayList<>();
+  final InMemoryMedia media = new InMemoryMedia();
   int failAfterMetrics = Integer.MAX_VALUE;
 
   @Override
@@ -39,6 +41,16 @@ public final class InMemoryTelemetry implements ScriptTelemetry {
     if (runId.equals("broken")) {
       throw new IllegalStateException("The history is broken.");
     }
+  }
+
+  @Override
+  public List<LogLine> lastLines(String runId, int attempt, int limit) {
+    return List.copyOf(lines);
+  }
+
+  @Override
+  public MediaTable media() {
+    return media;
   }
 
   @Override

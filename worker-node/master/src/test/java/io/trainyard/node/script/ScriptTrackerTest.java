@@ -11,14 +11,17 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptMedia;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptStep;
+import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.simulation.VirtualTime;
+import io.trainyard.store.table.StoredMedia;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -157,18 +160,56 @@ class ScriptTrackerTest {
   }
 
   @Test
-  void batchesBeyondTheRateWaitAtTheirSender() {
+  void theBatchesBeyondTheValuesOfOneReportWaitAtTheirSender() {
     ScriptBatch[] flood =
-        LongStream.rangeClosed(1, 13)
-            .mapToObj(i -> batch(i, ScriptLimits.MAX_VALUES_PER_SECOND, Map.of("x", 1.0)))
+        LongStream.rangeClosed(1, 3)
+            .mapToObj(i -> batch(i, ScriptInbox.MAX_VALUES_PER_REPORT / 2, Map.of("x", 1.0)))
             .toArray(ScriptBatch[]::new);
 
-    ScriptReceipt receipt = send(master, flood);
-    assertThat(receipt.sequence()).isEqualTo(11);
-    assertThat(receipt.notices()).singleElement().asString().contains("fall behind");
+    assertThat(send(master, flood).sequence()).isEqualTo(2);
+    assertThat(send(master, flood).sequence()).isEqualTo(3);
+  }
 
-    time.advance(Duration.ofSeconds(2));
-    assertThat(send(master, flood).sequence()).isEqualTo(13);
+  @Test
+  void theMediaOfABatchThatWasSentAgainCountOnce() {
+    ScriptMedia text = new ScriptMedia.Text("sample", 0, 0, "To be");
+    List<ScriptMedia> most = Collections.nCopies(ScriptLimits.MAX_MEDIA_PER_STEP, text);
+    ScriptBatch full = new ScriptBatch(2, List.of(), null, null, null, null, null, most);
+    telemetry.failAfterMetrics = 1;
+    assertThatThrownBy(() -> send(master, batch(1), full)).isInstanceOf(TrainyardException.class);
+
+    assertThat(send(master, batch(1), full).notices()).isEmpty();
+
+    assertThat(telemetry.media.all()).extracting(StoredMedia::item).isEqualTo(most);
+    ScriptBatch more = new ScriptBatch(3, List.of(), null, null, null, null, null, List.of(text));
+    assertThat(send(newMaster(), more).notices()).singleElement().asString().contains("one step");
+  }
+
+  @Test
+  void aFindingIsLoggedOnceAlsoAcrossMastersAndTheEnd() {
+    Finding finding = send(master, withoutZeroGrad(1), withoutZeroGrad(2)).findings().getFirst();
+    send(master, withoutZeroGrad(3));
+    ScriptTracker restarted = newMaster();
+
+    send(restarted, withoutZeroGrad(4));
+    restarted.inbox(run()).conclude(run());
+
+    assertThat(telemetry.lines)
+        .extracting(LogLine::message)
+        .containsExactly("Warning: " + finding.text());
+  }
+
+  @Test
+  void aFindingThatOnlyTheEndBringsIsLogged() {
+    send(master, batch(1));
+    send(master, batch(2, 20, Map.of("loss", Double.NaN)));
+    assertThat(telemetry.lines).isEmpty();
+
+    master.inbox(run()).conclude(run());
+
+    assertThat(telemetry.lines)
+        .extracting(LogLine::logger)
+        .containsExactly("finding.SCRIPT_LOSS_NOT_FINITE");
   }
 
   @Test

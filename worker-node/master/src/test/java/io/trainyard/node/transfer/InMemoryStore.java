@@ -13,10 +13,12 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.dataset.ImportableDataset;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.script.InMemoryMedia;
 import io.trainyard.node.testing.SampleRecords;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.Checksums;
+import io.trainyard.store.table.MediaTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,6 +55,8 @@ final class InMemoryStore implements Exporter.ExportSource, ImportDestination {
   final List<Metric> pendingMetrics = new ArrayList<>();
 
   final List<LogLine> lines = new ArrayList<>();
+
+  final InMemoryMedia media = new InMemoryMedia();
 
   boolean isEmpty() {
     return blobs.isEmpty() && datasets.isEmpty() && metrics.isEmpty() && lines.isEmpty();
@@ -221,6 +225,11 @@ final class InMemoryStore implements Exporter.ExportSource, ImportDestination {
   @Override
   public void appendLogs(List<LogLine> more) {
     lines.addAll(more);
+  }
+
+  @Override
+  public MediaTable media() {
+    return media;
   }
 
   @Override

@@ -9,10 +9,12 @@ import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptMedia;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.store.table.StoredMedia;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -62,6 +64,24 @@ class ScriptTransferTest {
         .isEqualTo(clusters.there.scenario.run(RUN).script());
     assertThat(clusters.storeHere.metrics).isEqualTo(clusters.storeThere.metrics);
     assertThat(clusters.storeHere.blobs).containsOnlyKeys(file);
+  }
+
+  @Test
+  void anImportedScriptHasItsMedia() throws IOException {
+    StoredMedia text = new StoredMedia(1, 0, new ScriptMedia.Text("sample", 3, 5, "To be"));
+    clusters.storeThere.media.append(RUN, List.of(text));
+
+    clusters.importFile(export());
+
+    assertThat(clusters.storeHere.media.all()).containsExactly(text);
+  }
+
+  @Test
+  void refusesAPictureThatIsNone() throws IOException {
+    ScriptMedia picture = new ScriptMedia.Picture("sample", 3, 5, new byte[9], null);
+    clusters.storeThere.media.append(RUN, List.of(new StoredMedia(1, 0, picture)));
+
+    assertRefused(export(), "beyond the limits");
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor's offset for this source after the event
  * @param at the broker's timestamp in milliseconds since 1970; orders past events
  * @param name null for a log line
- * @param json on one line; made when it is sent, because most state changes never are
+ * @param json on one line; made when it is sent, because most events never are
  * @param endsRun whether this is the run's last event
  * @param stillCounts called again before a delayed event is sent: its attempt may have been lost
  *     since

@@ -60,14 +60,13 @@ record LiveEventDecoder(JournalRunStates states, Counter skipped) {
       @Nullable String name,
       Object value,
       BooleanSupplier stillCounts) {
-    String json = LiveEventJson.of(value);
     return new LiveEvent(
         source,
         record.offset() + 1,
         runId,
         record.timestamp(),
         name,
-        () -> json,
+        () -> LiveEventJson.of(value),
         false,
         stillCounts);
   }

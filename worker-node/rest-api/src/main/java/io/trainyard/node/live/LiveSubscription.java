@@ -111,11 +111,22 @@ final class LiveSubscription implements Subscription {
     return true;
   }
 
-  /** Queues the past events that the scope shows; a partition also has those of other runs. */
-  synchronized void addPast(List<LiveEvent> events, StreamCursor after) {
-    events.stream().filter(scope::shows).forEach(this::enqueue);
+  /**
+   * Queues the past events that the scope shows; a partition also has those of other runs. Returns
+   * false if the queue became too large, so that the rest must be read again.
+   */
+  synchronized boolean addPast(List<LiveEvent> events, StreamCursor after) {
+    for (LiveEvent event : events) {
+      if (event.source() != StreamSources.JOURNAL && characters > MAX_QUEUED_CHARACTERS) {
+        return false;
+      }
+      if (scope.shows(event)) {
+        enqueue(event);
+      }
+    }
     scope.sources().forEach(source -> cursor.set(source, after.at(source)));
     scheduleDelivery();
+    return true;
   }
 
   /** Returns whether the cursor is known to lie within the records that Kafka has. */

@@ -22,6 +22,9 @@ final class PastEventReader implements AutoCloseable {
   private static final int RECORDS_PER_READ = 2_000;
   private static final int MIN_RECORDS_PER_SOURCE = 100;
 
+  /** The batches of scripts are a hundred times as large as other records. */
+  private static final int BYTES_PER_SOURCE = 2 << 20;
+
   private final LiveEventDecoder decoder;
   private final LogReader reader;
 
@@ -58,10 +61,17 @@ final class PastEventReader implements AutoCloseable {
     requested.forEach(source -> reader.seek(StreamSources.partition(source), from.at(source)));
     int enough = Math.max(MIN_RECORDS_PER_SOURCE, RECORDS_PER_READ / Math.max(1, requested.size()));
     long deadline = System.nanoTime() + READ_NANOS;
+    Map<Integer, Integer> bytes = new HashMap<>();
     while (!open.isEmpty() && System.nanoTime() < deadline) {
       for (LogRecord record : reader.poll(POLL)) {
         add(record, records, until);
+        byte[] value = record.content().value();
+        bytes.merge(
+            StreamSources.sourceOf(record.partition()),
+            value == null ? 0 : value.length,
+            Integer::sum);
       }
+      open.removeIf(source -> bytes.getOrDefault(source, 0) >= BYTES_PER_SOURCE);
       open.removeIf(source -> of(records, source).size() >= enough || reaches(source, until));
       requested.stream().filter(p -> !open.contains(p)).forEach(this::pause);
     }

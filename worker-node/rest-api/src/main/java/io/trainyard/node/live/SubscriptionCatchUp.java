@@ -103,10 +103,12 @@ record SubscriptionCatchUp(
         reader.read(scope.telemetrySources(), from, until.get());
     long journalNext = ended ? from.at(StreamSources.JOURNAL) : since.next();
     PastEventBatch batch = PastEventBatch.merge(from, eventsBySource, earlier, journalNext);
-    stream.addPast(batch.events(), batch.after());
+    if (!stream.addPast(batch.events(), batch.after())) {
+      return Result.MORE;
+    }
     if (ended && batch.complete()) {
       last.forEach(event -> batch.after().advance(event.source(), event.next()));
-      stream.addPast(last, batch.after());
+      var _ = stream.addPast(last, batch.after());
       stream.finish("The run has ended.");
       return Result.DONE;
     }

@@ -1,9 +1,11 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptMediaList;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
@@ -36,6 +38,10 @@ public interface Scripts {
   RunView training(String runId, ScriptTraining training);
 
   RunView end(String runId, ScriptEnd end);
+
+  RunMedia media(String runId);
+
+  ScriptMediaList media(String runId, String name, long step);
 
   ScriptFile storeFile(String runId, String name, Path content) throws IOException;
 

@@ -2,9 +2,11 @@ package io.trainyard.node.http;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptMediaList;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
@@ -35,6 +37,16 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   @Override
   public RunView end(String runId, ScriptEnd end) {
     return backend.answer("end " + runId, Route.SCRIPT_END, RunView.class);
+  }
+
+  @Override
+  public RunMedia media(String runId) {
+    return backend.answer("media " + runId, Route.RUN_MEDIA, RunMedia.class);
+  }
+
+  @Override
+  public ScriptMediaList media(String runId, String name, long step) {
+    return backend.answer("media " + name + " " + step, Route.RUN_MEDIA_STEP, ScriptMediaList.class);
   }
 
   @Override

@@ -45,8 +45,14 @@ class MasterRoutesTest extends MasterRoutesFixture {
             ? new String[] {"minilm", "tokenizer.json"}
             : new String[] {"cnn", "production"};
     byte[] body = Golden.request(route).orElse(new byte[0]);
+    String query =
+        switch (route) {
+          case SCRIPT_FILE_STORE -> "?name=a.pt";
+          case RUN_MEDIA_STEP -> "?name=samples&step=200";
+          default -> "";
+        };
     return node.send(
-        node.request(route.with(words) + (route == Route.SCRIPT_FILE_STORE ? "?name=a.pt" : ""))
+        node.request(route.with(words) + query)
             .header("Content-Type", "application/json")
             .method(route.method(), BodyPublishers.ofByteArray(body)));
   }

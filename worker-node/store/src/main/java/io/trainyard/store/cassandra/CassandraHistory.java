@@ -1,31 +1,25 @@
 package io.trainyard.store.cassandra;
 
-import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.blob.Checksums;
-import io.trainyard.store.cassandra.session.CassandraFailures;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
 import io.trainyard.store.table.HistoryTable;
+import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.StoredJson;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,21 +52,17 @@ public final class CassandraHistory implements HistoryTable {
   private static final String SELECT_RUNS =
       "SELECT DISTINCT run_id FROM trainyard.%s WHERE token(run_id) > ? AND token(run_id) <= ?";
 
-  /** Rows of one run that one request writes. */
-  private static final int ROWS_PER_BATCH = 50;
-
-  private static final int MAX_BATCHES_IN_FLIGHT = 16;
-
   private final CassandraSession session;
-  private final Semaphore inFlight = new Semaphore(MAX_BATCHES_IN_FLIGHT);
+  private final HistoryWriter writer;
 
   public CassandraHistory(CassandraSession session) {
     this.session = session;
+    this.writer = new HistoryWriter(session);
   }
 
   @Override
   public CompletableFuture<Void> appendMetrics(List<Metric> metrics) {
-    return append(
+    return writer.append(
         metrics,
         Metric::runId,
         metric ->
@@ -82,12 +72,12 @@ public final class CassandraHistory implements HistoryTable {
                 metric.attempt(),
                 metric.sequence(),
                 // Passes the value as a Metric: otherwise its type would be missing in the JSON.
-                Json.text(metric)));
+                StoredJson.compact(metric)));
   }
 
   @Override
   public CompletableFuture<Void> appendLines(List<LogLine> lines) {
-    return append(
+    return writer.append(
         lines,
         HistoryTable::runOf,
         line ->
@@ -134,7 +124,7 @@ public final class CassandraHistory implements HistoryTable {
 
   @Override
   public Set<String> runIds() {
-    return Stream.of("run_metrics", "run_logs")
+    return Stream.of("run_metrics", "run_logs", "run_media")
         .map(SELECT_RUNS::formatted)
         .flatMap(query -> TokenSlices.readAll(session, query, CassandraSession.ROWS_PER_PAGE))
         .map(CassandraHistory::text)
@@ -167,31 +157,8 @@ public final class CassandraHistory implements HistoryTable {
     CassandraSession.await(metrics.thenCombine(logs, Boolean::logicalAnd));
   }
 
-  private <T> CompletableFuture<Void> append(
-      List<T> values, Function<T, String> runOf, Function<T, BoundStatement> insert) {
-    Map<String, List<BoundStatement>> byRun = new LinkedHashMap<>();
-    for (T value : values) {
-      byRun.computeIfAbsent(runOf.apply(value), run -> new ArrayList<>()).add(insert.apply(value));
-    }
-    List<CompletableFuture<Boolean>> writes = new ArrayList<>();
-    for (List<BoundStatement> ofRun : byRun.values()) {
-      for (int from = 0; from < ofRun.size(); from += ROWS_PER_BATCH) {
-        writes.add(write(ofRun.subList(from, Math.min(from + ROWS_PER_BATCH, ofRun.size()))));
-      }
-    }
-    return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
-        .exceptionallyCompose(failure ->
-            CompletableFuture.failedFuture(CassandraFailures.toTrainyardException(failure)));
-  }
-
-  /** All rows are in one partition, so the batch is one write for the coordinator. */
-  private CompletableFuture<Boolean> write(List<BoundStatement> ofOneRun) {
-    BatchStatement batch =
-        BatchStatement.newInstance(DefaultBatchType.UNLOGGED).addAll(ofOneRun).setIdempotent(true);
-    inFlight.acquireUninterruptibly();
-    return session
-        .write(batch)
-        .whenComplete((done, failure) -> inFlight.release())
-        .toCompletableFuture();
+  @Override
+  public MediaTable media() {
+    return new CassandraMedia(session, writer);
   }
 }

@@ -27,6 +27,8 @@ record CopyWriter(StoreFolder folder) {
   /** Bounds the size and time of a copy. Charts need only the samples. */
   private static final int MAX_HISTORY_ROWS = 500_000;
 
+  private static final int MAX_MEDIA_BYTES = 100_000_000;
+
   /**
    * Returns the new copy, which is checked and on the disk.
    *
@@ -83,6 +85,11 @@ record CopyWriter(StoreFolder folder) {
           < MAX_HISTORY_ROWS) {
         copyRows(sql, table, "");
       }
+    }
+    // A copy that version 0.7.0 wrote lacks the table.
+    if (sql.number("SELECT count(*) FROM source.sqlite_schema WHERE name = 'run_media'") > 0
+        && sql.number("SELECT total(bytes) FROM source.run_media") < MAX_MEDIA_BYTES) {
+      copyRows(sql, "run_media", "");
     }
   }
 

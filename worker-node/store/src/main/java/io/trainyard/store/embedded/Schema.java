@@ -69,5 +69,6 @@ final class Schema {
         sql.script("PRAGMA user_version = " + FORMAT);
       }
     }
+    sql.script(Resources.text(Schema.class, "added.sql"));
   }
 }

@@ -6,7 +6,9 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.embedded.Database.Durability;
 import io.trainyard.store.table.HistoryTable;
+import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.StoredJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +30,7 @@ record SqliteHistory(Database database) implements HistoryTable {
     return append(
         "REPLACE INTO run_metrics VALUES (?, ?, ?, ?)",
         metrics.stream()
-            .map(m -> new Object[] {m.runId(), m.attempt(), m.sequence(), Json.text(m)})
+            .map(m -> new Object[] {m.runId(), m.attempt(), m.sequence(), StoredJson.compact(m)})
             .toList());
   }
 
@@ -132,6 +134,11 @@ record SqliteHistory(Database database) implements HistoryTable {
   }
 
   @Override
+  public MediaTable media() {
+    return new SqliteMedia(database);
+  }
+
+  @Override
   public void remove(String runId) {
     delete(runId, "run_metrics", "run_logs", "run_metric_samples");
   }
@@ -148,7 +155,7 @@ record SqliteHistory(Database database) implements HistoryTable {
 
   @Override
   public Set<String> runIds() {
-    return Set.copyOf(texts("SELECT run_id FROM run_metrics UNION SELECT run_id FROM run_logs"));
+    return Set.copyOf(texts("SELECT run_id FROM run_metrics UNION SELECT run_id FROM run_logs UNION SELECT run_id FROM run_media"));
   }
 
   private List<String> texts(String query, Object... values) {

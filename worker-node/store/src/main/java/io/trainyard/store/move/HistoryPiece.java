@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** All metrics and log lines of one run, also those that do not count, and its sample. */
+/** All metrics and log lines of one run, also those that do not count, its sample and media. */
 record HistoryPiece(String runId) implements Piece {
   private static final int BATCH = 500;
 
@@ -32,6 +32,7 @@ record HistoryPiece(String runId) implements Piece {
     RunHistory target = to.history();
     inBatches(action -> forEachMetric(source, action), target::appendMetrics);
     inBatches(action -> source.forEachLine(runId, action), target::appendLogs);
+    source.media().forEachPage(runId, page -> target.media().append(runId, page));
     source.sample(runId).ifPresent(sample -> target.storeSample(runId, sample));
   }
 
@@ -53,6 +54,7 @@ record HistoryPiece(String runId) implements Piece {
     RunHistory history = stores.history();
     forEachMetric(history, metric -> fingerprint.add(Json.text(metric)));
     history.forEachLine(runId, line -> fingerprint.add(Json.text(line)));
+    history.media().forEachPage(runId, page -> page.forEach(one -> fingerprint.add(Json.text(one))));
     history.sample(runId).ifPresent(sample -> fingerprint.add("sample", sample));
   }
 

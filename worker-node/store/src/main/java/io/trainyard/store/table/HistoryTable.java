@@ -41,9 +41,12 @@ public interface HistoryTable {
 
   void deleteSample(String runId);
 
+  MediaTable media();
+
+  /** Removes all but the media. */
   void remove(String runId);
 
-  /** All runs that have metrics or log lines. Slow. */
+  /** All runs that have metrics, log lines or media. Slow. */
   Set<String> runIds();
 
   static String runOf(LogLine line) {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Stores metrics and log lines of runs permanently. The key of a metric is (run, attempt,
+ * Stores metrics, log lines and media of runs permanently. The key of a metric is (run, attempt,
  * sequence), so writing it again changes nothing. Safe for use by any thread.
  *
  * <p>It stores every metric that it gets; the journal decides which of them count.
@@ -120,7 +120,12 @@ public record RunHistory(HistoryTable table) implements MetricStore {
     return table.runIds();
   }
 
+  public MediaTable media() {
+    return table.media();
+  }
+
   public void remove(String runId) {
+    table.media().remove(runId);
     table.remove(runId);
   }
 }

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class StoredJson {
   private StoredJson() {}
 
+  public static String compact(Object value) {
+    return new String(Json.compact(value), StandardCharsets.UTF_8);
+  }
+
   /** Throws INTERNAL if the text is no such value. */
   public static <T> T read(@Nullable String json, Class<T> type) {
     try {

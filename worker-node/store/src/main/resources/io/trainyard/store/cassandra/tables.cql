@@ -63,6 +63,25 @@ CREATE TABLE run_logs (
   line text,
   PRIMARY KEY (run_id, attempt, sequence, node_id, at));
 
+CREATE TABLE run_media (
+  run_id text,
+  name text,
+  step bigint,
+  batch_number bigint,
+  place int,
+  item text,
+  PRIMARY KEY (run_id, name, step, batch_number, place));
+
+CREATE TABLE run_media_entries (
+  run_id text,
+  name text,
+  step bigint,
+  batch_number bigint,
+  place int,
+  kind text,
+  bytes int,
+  PRIMARY KEY (run_id, name, step, batch_number, place));
+
 CREATE TABLE predict_tokens (
   yard text,
   hash text,

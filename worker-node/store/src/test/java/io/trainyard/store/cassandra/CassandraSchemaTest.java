@@ -17,6 +17,8 @@ class CassandraSchemaTest {
             "run_metrics",
             "run_metric_samples",
             "run_logs",
+            "run_media",
+            "run_media_entries",
             "predict_tokens")
         .allSatisfy((name, columns) ->
             assertThat(columns).startsWith("(").contains("PRIMARY KEY").endsWith(")"));

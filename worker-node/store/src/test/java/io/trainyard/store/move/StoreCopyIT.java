@@ -3,6 +3,7 @@ package io.trainyard.store.move;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.script.ScriptMedia;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.token.TokenView;
@@ -21,6 +22,7 @@ import io.trainyard.store.log.NewRecord;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
 import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.StoredMedia;
 import io.trainyard.store.table.TokenStore;
 import io.trainyard.store.testing.ClusterTestStores;
 import io.trainyard.store.testing.RealServices;
@@ -56,6 +58,8 @@ class StoreCopyIT {
   private static final ByteBuffer CHUNK = Samples.noise(200_000, 1);
   private static final ByteBuffer MODEL = Samples.noise(2_500_000, 2);
   private static final EmbeddingKey KEY = new EmbeddingKey(Checksums.sha256(CHUNK), "e", 4, 2);
+
+  private static final StoredMedia TEXT = new StoredMedia(1, 0, new ScriptMedia.Text("t", 2, 3, "x"));
 
   @AutoClose private final TestStores source = TestStores.embedded();
   @AutoClose private final TestStores target = TestStores.embedded();
@@ -99,6 +103,7 @@ class StoreCopyIT {
     stores.history().appendLogs(Samples.longLog("a")).join();
     stores.history().appendMetrics(List.of(Samples.point("a", 1, 1))).join();
     stores.history().storeSample("a", new byte[] {7});
+    stores.history().media().append("a", List.of(TEXT));
   }
 
   private void assertFilled(Stores stores) {
@@ -126,6 +131,7 @@ class StoreCopyIT {
     stores.history().forEachMetric("a", MetricPosition.START, Counting.EVERYTHING, points::add);
     assertThat(points).containsExactly(Samples.point("a", 1, 1));
     assertThat(stores.history().sample("a")).hasValue(new byte[] {7});
+    assertThat(stores.history().media().atStep("a", "t", 2)).containsExactly(TEXT);
   }
 
   private static List<String> describe(List<LogRecord> records) {

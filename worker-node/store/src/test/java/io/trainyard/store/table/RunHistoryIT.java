@@ -2,6 +2,7 @@ package io.trainyard.store.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.script.ScriptMedia;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
@@ -103,6 +104,31 @@ class RunHistoryIT {
     history.remove(run);
 
     assertThat(history.sample(run)).isEmpty();
+  }
+
+  @Test
+  void keepsMediaOnceInTheOrderOfTheirKeysUntilTheRunIsRemoved() {
+    List<StoredMedia> all = new ArrayList<>();
+    for (int i = 0; i < 3 * MediaTable.PAGE; i++) {
+      all.add(new StoredMedia(1, i, new ScriptMedia.Text(i < 30 ? "a" : "ä", i / 3, 5, "t" + i)));
+    }
+    MediaTable media = history.media();
+    media.append(run, all.reversed());
+    media.append(run, all.subList(0, 5));
+    List<StoredMedia> paged = new ArrayList<>();
+    media.forEachPage(run, paged::addAll);
+
+    assertThat(paged).isEqualTo(all);
+    assertThat(media.atStep(run, "a", 1)).isEqualTo(all.subList(3, 6));
+    assertThat(media.entries(run))
+        .hasSameSizeAs(all)
+        .endsWith(new MediaTable.Entry("ä", 19, 1, ScriptMedia.Kind.TEXT, 3));
+    assertThat(history.runIds()).contains(run);
+
+    history.remove(run);
+
+    assertThat(media.entries(run)).isEmpty();
+    assertThat(media.atStep(run, "a", 1)).isEmpty();
   }
 
   @Test

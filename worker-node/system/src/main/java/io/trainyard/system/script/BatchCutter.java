@@ -3,6 +3,7 @@ package io.trainyard.system.script;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.script.PackedPoints;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptMedia;
@@ -38,6 +39,11 @@ final class BatchCutter {
   private static final int COST_OF_LINE = 100;
   private static final int LAST_LINES = 100;
   private static final int MAX_UNWRITTEN = 200;
+
+  /** About what a point and a value take in JSON. Packed, they take less. */
+  private static final int POINT_BYTES = 48;
+
+  private static final int VALUE_BYTES = 24;
 
   private record Line(String text, boolean error) {}
 
@@ -97,7 +103,11 @@ final class BatchCutter {
   }
 
   synchronized void add(ScriptPoint point) {
-    makeRoom(point);
+    int size = POINT_BYTES;
+    for (String name : point.values().keySet()) {
+      size += VALUE_BYTES + name.length();
+    }
+    reserve(size);
     points.add(point);
   }
 
@@ -110,16 +120,13 @@ final class BatchCutter {
     switch (item) {
       case ScriptMedia.Picture picture -> addFitted(picture);
       case ScriptMedia.Text(String name, long step, long at, String text) ->
-          keep(new ScriptMedia.Text(name, step, at, hidden(text, ScriptLimits.MAX_TEXT_LENGTH)));
-      case ScriptMedia.Histogram histogram -> keep(histogram.merged());
+          keep(new ScriptMedia.Text(name, step, at, hidden(text)));
+      case ScriptMedia.Histogram histogram -> keep(histogram);
     }
   }
 
   private void addFitted(ScriptMedia.Picture picture) {
-    String caption =
-        picture.caption() == null
-            ? null
-            : hidden(picture.caption(), ScriptLimits.MAX_CAPTION_LENGTH);
+    String caption = picture.caption() == null ? null : hidden(picture.caption());
     Pictures.fitted(picture.data())
         .ifPresentOrElse(
             data ->
@@ -133,8 +140,9 @@ final class BatchCutter {
   }
 
   private synchronized void keep(ScriptMedia item) {
-    makeRoom(item);
-    media.add(item);
+    ScriptMedia shortened = item.shortened();
+    makeRoom(shortened);
+    media.add(shortened);
   }
 
   synchronized void set(String name, String value) {
@@ -208,7 +216,10 @@ final class BatchCutter {
   }
 
   private void makeRoom(Object part) {
-    int size = Json.bytes(part).length + 1;
+    reserve(Json.bytes(part).length + 1);
+  }
+
+  private void reserve(int size) {
     if (bytes + size > ScriptLimits.MAX_BATCH_BYTES - 1_000) {
       cut(null, null);
     }
@@ -231,7 +242,7 @@ final class BatchCutter {
                 errors.isEmpty() ? null : Set.copyOf(errors));
     ScriptBatch batch =
         new ScriptBatch(
-            ++sequence, points, output, config.isEmpty() ? null : config, network, probe, load, media);
+            ++sequence, PackedPoints.of(points), output, config.isEmpty() ? null : config, network, probe, load, media);
     nextLine += lines.size();
     points.clear();
     media.clear();

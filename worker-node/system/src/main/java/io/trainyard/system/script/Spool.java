@@ -139,7 +139,7 @@ final class Spool {
   }
 
   void write(String name, Object value) throws IOException {
-    Path part = Files.write(folder.resolve(name + ".part"), Json.bytes(value));
+    Path part = Files.write(folder.resolve(name + ".part"), Json.compact(value));
     PatientFiles.move(part, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -1,9 +1,13 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptMediaList;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptTraining;
@@ -17,6 +21,7 @@ import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
 import io.vertx.ext.web.RoutingContext;
+import java.math.BigInteger;
 
 /** Routes for the runs of users' scripts. */
 public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
@@ -40,6 +45,8 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             executors.scripts(),
             request ->
                 scripts.archive(request.pathParameter("archive"), request.admission().submitter()))
+        .onExecutor(Route.RUN_MEDIA, executors.histories(), request -> scripts.media(run(request)))
+        .onExecutor(Route.RUN_MEDIA_STEP, executors.histories(), this::mediaOfStep)
         .onEventLoop(Route.SCRIPT_ARCHIVE_STORE, this::receiveArchive)
         .onEventLoop(Route.SCRIPT_FILE, this::send)
         .onEventLoop(Route.SCRIPT_FILE_STORE, this::receive);
@@ -52,6 +59,20 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             request.admission().submitter(),
             request.idempotencyKey());
     return RouteResponse.accepted(run).withLocation(Route.RUN.with(run.runId()));
+  }
+
+  private ScriptMediaList mediaOfStep(RouteRequest request) {
+    String name = request.queryParameter("name").orElse("");
+    String step = request.queryParameter("step").orElse("");
+    if (!ScriptLimits.isName(name)) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "name", "name must be one of the names of the run's media.");
+    }
+    if (!step.matches("\\d{1,19}") || new BigInteger(step).bitLength() >= Long.SIZE) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "step", "step must be a whole number of at least 0.");
+    }
+    return scripts.media(run(request), name, Long.parseLong(step));
   }
 
   private void send(RoutingContext routing) {
