@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
@@ -60,7 +61,7 @@ final class JsonSchemas {
       ObjectNode schema = NODES.objectNode().put("type", "string");
       ArrayNode constants = schema.putArray("enum");
       for (Object constant : type.getEnumConstants()) {
-        constants.add(((Enum<?>) constant).name());
+        constants.add(Json.text(constant).replace("\"", ""));
       }
       return schema;
     }
@@ -156,6 +157,9 @@ final class JsonSchemas {
     }
     if (type == String.class) {
       return simple("string", null);
+    }
+    if (type == byte[].class) {
+      return simple("string", "byte");
     }
     if (type == Instant.class) {
       return simple("string", "date-time");
