@@ -28,7 +28,7 @@ IS_FLAT: dict[str, Callable[[Tensor], Tensor]] = {
     "selu": lambda output: output < -1.72,
 }
 _FUNCTIONS = {"Softmax": "softmax", "LogSoftmax": "log_softmax", "Sigmoid": "sigmoid"}
-_RESHAPES = ("View", "Squeeze", "Unsqueeze", "Reshape", "UnsafeView", "ToCopy")
+RESHAPES = ("View", "Squeeze", "Unsqueeze", "Reshape", "UnsafeView", "ToCopy")
 
 
 def rounded(value: float | Tensor | None) -> float | None:
@@ -126,7 +126,7 @@ def silent_share(gradients: list[Tensor]) -> Tensor:
 def last_function(output: Tensor) -> str | None:
     """Reads it from the autograd graph, which also has the functional ones."""
     node: Any = output.grad_fn
-    while node is not None and node.name().startswith(_RESHAPES):
+    while node is not None and node.name().startswith(RESHAPES):
         node = node.next_functions[0][0]
     return None if node is None else _FUNCTIONS.get(node.name().partition("Backward")[0])
 

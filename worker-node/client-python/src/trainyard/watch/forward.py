@@ -1,7 +1,6 @@
 """The forward pass of a measured step."""
 
 import functools
-from collections.abc import Callable
 from typing import Any
 
 import torch
@@ -9,10 +8,10 @@ from torch import Tensor, nn
 
 from . import figures
 from .figures import present, rounded
+from .hooks import Guard
 from .rows import Row, Rows
 
 Json = dict[str, Any]
-Guard = Callable[[Callable[..., None]], Callable[..., None]]
 
 _CHANNELS_FIRST = ("conv", "batchnorm", "groupnorm", "convtranspose1d", "instancenorm1d")
 
@@ -31,6 +30,7 @@ class ForwardPass:
         self.dead: dict[Row, Tensor] = {}
         self.enough_values: set[Row] = set()
         self.input: tuple[Row, Tensor] | None = None
+        self.tokens: Tensor | None = None
         self.output: Json = {}
 
     def called(self, module: nn.Module, arguments: Any, result: Any) -> None:
@@ -78,6 +78,8 @@ class ForwardPass:
             self._rows.input_shape = list(items.shape[1:])
             if items.is_floating_point():
                 self.input = row, figures.mean_and_deviation(items)
+            else:
+                self.tokens = items
 
     def _await_gradient(self, output: Tensor) -> None:
         """The module that ends last gives the output, also if a script calls only parts."""

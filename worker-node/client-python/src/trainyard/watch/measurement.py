@@ -2,15 +2,17 @@
 
 import functools
 import itertools
-import sys
 from collections.abc import Callable
 from typing import Any
 
-from torch import Tensor, nn
+import torch
+from torch import Tensor
+from torch.optim.lr_scheduler import LRScheduler
 
-from . import figures
+from . import clues, figures, hooks
 from .figures import present, rounded
-from .forward import ForwardPass, Guard, Json
+from .forward import ForwardPass, Json
+from .loss import Loss
 from .rows import Row, Rows
 
 # Passes that add to the same gradients may be those of one step, so they get more patience.
@@ -25,13 +27,17 @@ class Measurement:
     """Calls `no_step` if the script has begun its gradients anew `patience` times."""
 
     def __init__(
-        self, rows: Rows, guarded: Guard, patience: int, no_step: Callable[[], None]
+        self, rows: Rows, guarded: hooks.Guard, patience: int, no_step: Callable[[], None]
     ) -> None:
         self._rows = rows
         self._guarded = guarded
         self._patience = patience
         self._no_step = no_step
-        self._forward = ForwardPass(rows, guarded)
+        self.forward = ForwardPass(rows, guarded)
+        self.loss = Loss()
+        self._losses = 0
+        self._tracing = False
+        self._schedule: Json | None = None
         self._hooks: list[Any] = []
         self._module_hook: Any = None
         self._before: dict[Row, Tensor] = {}
@@ -47,9 +53,9 @@ class Measurement:
 
     @property
     def passes(self) -> int:
-        return self._backward or self._forward.count
+        return self._backward or self.forward.count
 
-    def attach(self, optimizer: Any, first: bool) -> None:
+    def attach(self, optimizer: Any, first: bool, traces: bool) -> None:
         self._rows.refresh()
         self._first = first
         self._copy_weights()
@@ -59,20 +65,38 @@ class Measurement:
             counts = not stepped or id(parameter) in stepped
             hook = functools.partial(self._arrives, row, parameter, counts)
             self._hooks.append(parameter.register_hook(self._guarded(hook)))
+        self._hooks += [
+            hooks.Patch(torch.autograd, "backward", self._guarded(self._read_loss)),
+            hooks.Patch(LRScheduler, "step", self._guarded(self._read_schedule)),
+        ]
         # Each new hook on modules would make torch.compile compile again.
-        if not self._rows.compiled and not _has_compiled():
-            called = self._guarded(self._forward.called)
-            self._module_hook = nn.modules.module.register_module_forward_hook(called)
-            adopted = nn.modules.module.register_module_module_registration_hook(self._adopted)
-            self._hooks += [self._module_hook, adopted]
+        if not self._rows.compiled and not hooks.has_compiled():
+            self._module_hook = hooks.ModuleHook(self._guarded(self.forward.called))
+            self._hooks.append(self._module_hook)
+            if traces and not torch.is_anomaly_enabled():
+                # Each node of the graph then keeps the line that made it.
+                self._tracing = True
+                torch.set_anomaly_enabled(True, False)
 
-    def _adopted(self, parent: nn.Module, *_: Any) -> None:
-        """torch.compile and a strict torch.export wrap the model, and bear no hook on modules."""
-        if type(parent).__module__.startswith("torch._dynamo"):
-            self._module_hook.remove()
+    def _end_tracing(self) -> None:
+        if self._tracing and not torch.is_anomaly_check_nan_enabled():
+            torch.set_anomaly_enabled(False, True)
+        self._tracing = False
+
+    def _read_loss(self, roots: Any = None, *_: Any) -> None:
+        self._end_tracing()
+        root = roots[0] if isinstance(roots, list | tuple) and roots else roots
+        self._losses += 1
+        if isinstance(root, Tensor) and self._losses <= _ACCUMULATED:
+            self.loss.read(root, self.forward.tokens if self._losses == 1 else None)
+
+    def _read_schedule(self, scheduler: Any, *_: Any) -> None:
+        if any(parameters_of(scheduler.optimizer) & set(map(id, it.weights)) for it in self._before):
+            self._schedule = clues.schedule(scheduler) or self._schedule
 
     def detach(self) -> None:
-        self._forward.detach()
+        self._end_tracing()
+        self.forward.detach()
         while self._hooks:
             self._hooks.pop().remove()
 
@@ -129,32 +153,47 @@ class Measurement:
     def _measure_silence(self, row: Row) -> None:
         gradients = [it.grad for it in row.parameters if it.grad is not None and it.dim()]
         gradients = list(map(figures.local, gradients))
-        if row in self._forward.enough_values and len({len(it) for it in gradients}) == 1:
+        if row in self.forward.enough_values and len({len(it) for it in gradients}) == 1:
             self._silent[row] = figures.silent_share(gradients)
 
     def result(self, stepped: bool, clock: Any, optimizers: list[Any]) -> tuple[list[Json], Json]:
         """Returns the JSON of each LayerStatistics, and that of the ScriptProbe."""
-        self._rows.order(list(self._forward.outputs))
+        self._rows.order(list(self.forward.outputs))
         dead = self._dead_shares()
         layers = [self._statistics(row, dead.get(row), stepped) for row in self._rows.all]
         held = set().union(*map(parameters_of, optimizers)) if clock else None
         step = {
             "optimizer": type(clock).__name__[:80] if clock else None,
             "stepped": stepped,
-            "forwardPasses": self._forward.count,
+            "forwardPasses": self.forward.count,
             "backwardPasses": self._backward,
             "freshPasses": self._fresh,
             "gradientsLost": self._lost,
             "evaluating": self._evaluating,
             "idle": [idle for row in self._rows.all if (idle := self._idle(row, held))],
-            "input": self._forward.input_figures(),
-            "output": self._forward.output or None,
+            "input": self.forward.input_figures(),
+            "output": self.forward.output or None,
         }
         rates = [
             float(it["lr"]) for it in getattr(clock, "param_groups", ()) if it.get("lr") is not None
         ]
         rate = rounded(max(rates, default=None))
         return layers, present({"learningRate": rate, "step": present(step)})
+
+    def find_clues(self, layers: list[Json], clock: Any, optimizers: list[Any]) -> Json:
+        """Returns the parts of the ScriptClues that one step shows."""
+        held = set().union(*map(parameters_of, optimizers))
+        sizes = {row: float(it.norm()) / len(it) ** 0.5 for row, it in self._before.items()}
+        last = self._rows.last_with_weights()
+        hidden = (it for it in self._rows.all if it in self._reached and it is not last)
+        return {
+            "loss": self.loss.result(),
+            "schedule": self._schedule,
+            "decay": clues.decay(clock, self._rows.all, layers, sizes),
+            "unlisted": clues.unlisted(self._rows, held) if clock else None,
+            "equalUnits": next((it.name for it in hidden if clues.has_equal_units(it)), None),
+            "environment": clues.has_environment(),
+        }
 
     def _dead_shares(self) -> dict[Row, Tensor]:
         """A functional activation has no row, so the gradients of the layer before it tell."""
@@ -165,7 +204,7 @@ class Measurement:
             if row in self._silent and row is not last
             if following.kind not in (*figures.IS_FLAT, "batchnorm")
         }
-        return hidden | self._forward.dead
+        return hidden | self.forward.dead
 
     def _statistics(self, row: Row, dead: Tensor | None, stepped: bool) -> Json:
         before, update = self._before.get(row), None
@@ -173,7 +212,7 @@ class Measurement:
             after = figures.sample_weights(row.weights)
             if after.shape == before.shape:
                 update = (after - before).norm() / before.norm() / (1 if stepped else self.passes)
-        mean, deviation = self._forward.outputs.get(row, (None, None))
+        mean, deviation = self.forward.outputs.get(row, (None, None))
         return present(
             {
                 "layer": row.name,
@@ -212,9 +251,3 @@ def _misses_training(row: Row) -> bool:
     drops = row.kind == "dropout" and getattr(row.module, "p", 0) > 0
     normalises = row.kind == "batchnorm" and any(it.requires_grad for it in row.parameters)
     return not row.module.training and (drops or normalises)
-
-
-def _has_compiled() -> bool:
-    """A script can also compile the model after `watch`, or a function that calls it."""
-    counters = getattr(sys.modules.get("torch._dynamo.utils"), "counters", {})
-    return bool(counters.get("stats"))

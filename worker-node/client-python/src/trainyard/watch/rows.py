@@ -36,6 +36,7 @@ class Row:
     name: str
     module: nn.Module
     shape: list[int] = field(default_factory=list)
+    first_size: float = 0
 
     @cached_property
     def kind(self) -> str:

@@ -192,6 +192,42 @@ public enum FindingCode {
    * factor).
    */
   SCRIPT_VANISHING_GRADIENTS,
+  /**
+   * A script trains on sorted data (iteration, 1 if the line is known or else 0, that line, the
+   * measured batches that were sorted, all of them).
+   */
+  SCRIPT_DATA_SORTED,
+  /**
+   * It validates on another scale (the same three, the mean and the deviation of those inputs, and
+   * of the training's).
+   */
+  SCRIPT_VALIDATION_SCALE,
+  /**
+   * It validates with dropout or the statistics of batches (the same three, a layer, 0 in training
+   * mode or 1 for a dropout that ignores the mode).
+   */
+  SCRIPT_VALIDATION_MODE,
+  /** Its loss compares each output with all targets (the same three, their number). */
+  SCRIPT_LOSS_BROADCASTS,
+  /** Its logits come from a ReLU (the same three). */
+  SCRIPT_RELU_ON_LOGITS,
+  /** Its output cannot reach its targets (the same three, the last function, their percentage). */
+  SCRIPT_TARGETS_UNREACHABLE,
+  /** Its targets are the tokens of its input (the same three). */
+  SCRIPT_TARGETS_ARE_INPUTS,
+  /** It keeps layers in a plain list (the same three, the attribute). */
+  SCRIPT_LAYERS_UNLISTED,
+  /** It steps its scheduler too often (the same three, the class, its steps, its span). */
+  SCRIPT_SCHEDULER_TOO_FAST,
+  /**
+   * The weight decay of a script outweighs the gradient (iteration, the decay, the percentage of
+   * their size that the weights have kept, 1 if it is decoupled or else 0).
+   */
+  SCRIPT_DECAY_TOO_STRONG,
+  /** All units of a layer of a script have the same weights (iteration, layer). */
+  SCRIPT_UNITS_EQUAL,
+  /** A script drops nearly all units (iteration, layer, their percentage). */
+  SCRIPT_DROPOUT_TOO_STRONG,
   /** The loss of a script is NaN or infinite (its name in quotes, since which step). */
   SCRIPT_LOSS_NOT_FINITE,
   /** It has grown a lot (its name in quotes, its first value, its recent one). */

@@ -27,7 +27,8 @@ public record ScriptStep(
     @Nullable String evaluating,
     List<IdleLayer> idle,
     @Nullable Input input,
-    @Nullable Output output) {
+    @Nullable Output output,
+    @Nullable ScriptClues clues) {
   public ScriptStep {
     idle = List.copyOf(idle);
   }

@@ -122,6 +122,8 @@ final class ScriptProgress {
     if (sample == null || probe == null || probe.step() == null) {
       return;
     }
+    // After a last validation, watch repeats its last measurement with that.
+    measurements.removeIf(it -> it.sample().iteration() == sample.iteration());
     measurements.add(
         new ScriptEvidence.Measurement(
             withoutHistograms(sample), probe.learningRate(), probe.step()));

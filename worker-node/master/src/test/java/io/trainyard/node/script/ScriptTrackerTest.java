@@ -231,7 +231,7 @@ class ScriptTrackerTest {
 
   private static ScriptBatch withoutZeroGrad(long sequence) {
     LayerStatistics layer = new LayerStatistics("fc", 0.1, 0.01, null, null, null, null);
-    ScriptStep step = new ScriptStep("SGD", true, 1, 1, 0, false, null, List.of(), null, null);
+    ScriptStep step = new ScriptStep("SGD", true, 1, 1, 0, false, null, List.of(), null, null, null);
     return new ScriptBatch(
         sequence,
         List.of(),

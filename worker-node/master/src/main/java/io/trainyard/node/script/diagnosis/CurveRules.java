@@ -46,9 +46,14 @@ record CurveRules(Curve curve) {
     return curve.steps().get(size() - 1) - curve.steps().get(0);
   }
 
-  /** Returns NaN for a loss that starts at or below 0, which has no known best value. */
+  /** Whether its first step lies ten of its usual distances after 0, as after a checkpoint. */
+  boolean beginsLate() {
+    return curve.steps().get(0) > (double) PARTS * Math.max(1, steps()) / Math.max(1, size() - 1);
+  }
+
+  /** Returns NaN for a loss that can be negative, which has no known best value. */
   double share() {
-    return size() >= MIN_VALUES && first() > 0 ? recent() / first() : Double.NaN;
+    return size() >= MIN_VALUES && first() > 0 && recent() >= 0 ? recent() / first() : Double.NaN;
   }
 
   /** In half precision a single batch can overflow, and the training goes on. */
@@ -65,7 +70,9 @@ record CurveRules(Curve curve) {
   }
 
   Optional<Finding> exploded() {
-    return share() >= EXPLODED
+    // The losses of single small batches differ by more than that factor.
+    double noisy = curve.values().stream().limit(MAX_FIRST_VALUES).reduce(0.0, Math::max);
+    return share() >= EXPLODED && (recent() >= EXPLODED * noisy || share() >= EXPLODED * EXPLODED)
         ? Optional.of(
             FindingCode.SCRIPT_LOSS_EXPLODES.with(
                 Remedy.none(), name(), rounded(first()), rounded(recent())))

@@ -79,14 +79,18 @@ record LoopRules(ScriptEvidence evidence) {
             it -> misfit(it).map(kind -> it.found(FindingCode.SCRIPT_OUTPUT_MISFITS_LOSS, kind)));
   }
 
-  private static Optional<Integer> misfit(Measurement measured) {
+  /** Q-learning has the gradient of NLL while its Huber loss is linear. */
+  private Optional<Integer> misfit(Measurement measured) {
     return Optional.ofNullable(measured.step().output())
         .map(output ->
             switch (output.function() + " " + output.loss()) {
               case "softmax cross_entropy" -> 0;
               case "sigmoid cross_entropy" -> 1;
               case "sigmoid binary_cross_entropy" -> 2;
-              default -> Objects.equals(output.logProbabilities(), false) ? 3 : -1;
+              default ->
+                  Objects.equals(output.logProbabilities(), false) && !evidence.hasMovingTargets()
+                      ? 3
+                      : -1;
             })
         .filter(kind -> kind >= 0);
   }

@@ -2,6 +2,7 @@ package io.trainyard.node.script.diagnosis;
 
 import static io.trainyard.engine.diagnosis.Thresholds.SETTLING_ITERATIONS;
 
+import io.trainyard.contract.script.ScriptClues;
 import io.trainyard.node.script.diagnosis.ScriptEvidence.Measurement;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -24,7 +25,7 @@ record LossLevel(double share, boolean ofGuessing, boolean settled) {
   /** A script that has ended after fewer steps was a trial. */
   private static final int MIN_STEPS = 50;
 
-  /** Without {@code watch}, a step may be an epoch, so the values count. */
+  /** Without {@code watch}, fewer values show no trend. */
   private static final int MIN_VALUES = 10;
 
   static LossLevel of(ScriptEvidence evidence, Optional<CurveRules> curve) {
@@ -36,18 +37,32 @@ record LossLevel(double share, boolean ofGuessing, boolean settled) {
             .mapToDouble(Double::doubleValue)
             .filter(Double::isFinite)
             .min();
-    long values = curve.map(it -> it.curve().count()).orElse(0L);
-    long steps =
-        evidence
-            .latest()
-            .map(Measurement::iteration)
-            .orElseGet(() -> curve.map(CurveRules::steps).orElse(0L));
-    boolean watched = !evidence.measurements().isEmpty();
-    boolean enough = watched ? steps >= MIN_STEPS : values >= MIN_VALUES;
+    long logged = curve.map(CurveRules::steps).orElse(0L);
+    long steps = evidence.latest().map(Measurement::iteration).orElse(logged);
+    boolean enough =
+        steps >= MIN_STEPS
+            && (evidence.latest().isPresent()
+                || curve.filter(it -> it.curve().count() >= MIN_VALUES).isPresent());
     return new LossLevel(
-        curve.map(it -> measured.orElseGet(it::share)).orElse(Double.NaN),
+        curve
+            .filter(any -> !evidence.hasMovingTargets())
+            .map(it -> measured.orElseGet(() -> ofFirstValue(evidence, it)))
+            .orElse(Double.NaN),
         measured.isPresent(),
         enough && (evidence.ended() || steps >= SETTLING_ITERATIONS));
+  }
+
+  /** The first loss of a trained model says nothing about how much there was to learn. */
+  private static double ofFirstValue(ScriptEvidence evidence, CurveRules curve) {
+    boolean continued =
+        evidence.latest().isPresent() ? evidence.any(ScriptClues::continued) : curve.beginsLate();
+    return continued
+        ? Double.NaN
+        : evidence.recent().stream()
+            .flatMap(it -> Stream.ofNullable(it.step().clues()))
+            .flatMap(it -> Stream.ofNullable(it.loss()))
+            .flatMap(it -> Stream.ofNullable(it.unexplained()))
+            .reduce(curve.share(), Math::min);
   }
 
   boolean staysAbove(double level) {

@@ -6,10 +6,12 @@ import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.script.ScriptClues;
 import io.trainyard.contract.script.ScriptStep;
 import io.trainyard.contract.telemetry.RunSeries;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,52 @@ public record ScriptEvidence(
       return code.with(
           Remedy.none(), Stream.concat(Stream.of(iteration()), Stream.of(values)).toArray());
     }
+  }
+
+  /** A part of the clues of one measurement. */
+  record Clue<T>(Measurement measured, T value) {
+    /** A sentence can only choose by a number whether it names the line of the script. */
+    Finding found(FindingCode code, @Nullable String place, Object... values) {
+      Stream<Object> line = place == null ? Stream.of(0, "?") : Stream.of(1, place);
+      return measured.found(code, Stream.concat(line, Stream.of(values)).toArray());
+    }
+  }
+
+  /** Returns one for each measurement that has this part, oldest first. */
+  <T> List<Clue<T>> clues(Function<ScriptClues, @Nullable T> part) {
+    return measurements.stream().flatMap(it -> clue(it, part).stream()).toList();
+  }
+
+  <T> Optional<Clue<T>> confirmedClue(Function<ScriptClues, @Nullable T> part, Predicate<T> shows) {
+    return confirmed(it -> clue(it, part).map(Clue::value).filter(shows).isPresent())
+        .flatMap(it -> clue(it, part));
+  }
+
+  private static <T> Optional<Clue<T>> clue(
+      Measurement measured, Function<ScriptClues, @Nullable T> part) {
+    ScriptClues clues = measured.step().clues();
+    T value = clues == null ? null : part.apply(clues);
+    return value == null ? Optional.empty() : Optional.of(new Clue<>(measured, value));
+  }
+
+  boolean any(Predicate<ScriptClues> shows) {
+    return measurements.stream().flatMap(it -> Stream.ofNullable(it.step().clues())).anyMatch(shows);
+  }
+
+  /** The loss of an agent or of a GAN need not fall, and their passes are no validations. */
+  boolean hasMovingTargets() {
+    boolean classifies = !any(it -> it.loss() != null && !"classes".equals(it.loss().kind()));
+    return any(it ->
+        it.environment()
+            || (it.severalOptimizers() && !classifies)
+            || (it.loss() != null && "values".equals(it.loss().kind())));
+  }
+
+  /** Whether each step has the same inputs, and so is an epoch. */
+  boolean hasOneBatch() {
+    List<ScriptStep.Input> inputs =
+        measurements.stream().flatMap(it -> Stream.ofNullable(it.step().input())).toList();
+    return inputs.size() > CONFIRMING && inputs.stream().distinct().count() == 1;
   }
 
   Optional<Measurement> latest() {

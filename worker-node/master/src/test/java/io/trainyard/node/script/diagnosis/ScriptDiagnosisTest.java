@@ -137,7 +137,7 @@ class ScriptDiagnosisTest {
           new NetworkSample(at, layers),
           rate.applyAsDouble(at),
           new ScriptStep(
-              optimizer, stepped, 1, backward, fresh, lost, evaluating, idle, input, output));
+              optimizer, stepped, 1, backward, fresh, lost, evaluating, idle, input, output, null));
     }
 
     void gets(FindingCode... codes) {
