@@ -66,7 +66,8 @@ class Measurement:
             hook = functools.partial(self._arrives, row, parameter, counts)
             self._hooks.append(parameter.register_hook(self._guarded(hook)))
         self._hooks += [
-            hooks.Patch(torch.autograd, "backward", self._guarded(self._read_loss)),
+            # Unlike `backward`, this is also reached through a name that a script has imported.
+            hooks.Patch(torch.autograd, "_engine_run_backward", self._guarded(self._read_loss)),
             hooks.Patch(LRScheduler, "step", self._guarded(self._read_schedule)),
         ]
         # Each new hook on modules would make torch.compile compile again.
@@ -86,8 +87,8 @@ class Measurement:
     def _read_loss(self, roots: Any = None, *_: Any) -> None:
         self._end_tracing()
         root = roots[0] if isinstance(roots, list | tuple) and roots else roots
-        self._losses += 1
-        if isinstance(root, Tensor) and self._losses <= _ACCUMULATED:
+        if isinstance(root, Tensor) and root.numel() == 1 and self._losses < _ACCUMULATED:
+            self._losses += 1
             self.loss.read(root, self.forward.tokens if self._losses == 1 else None)
 
     def _read_schedule(self, scheduler: Any, *_: Any) -> None:

@@ -115,6 +115,11 @@ class Rows:
             rows = [rows[i * (len(rows) - 1) // (MAX_ROWS - 1)] for i in range(MAX_ROWS)]
         self.all, self.of_module, self._uses = rows, {row.module: row for row in rows}, {}
 
+    def forget(self) -> None:
+        """A closed watcher must not keep the model in memory."""
+        self.model = nn.Identity()
+        self.refresh()
+
     def of_call(self, module: nn.Module, after: Row | None) -> Row | None:
         """Tells the uses of a shared activation apart by the layer with weights before each."""
         row = self.of_module.get(module)

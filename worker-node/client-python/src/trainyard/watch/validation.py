@@ -136,6 +136,7 @@ class Validations:
 
     def close(self) -> None:
         self._unhook()
+        self._first, self._layers = None, []
         while self._patches:
             self._patches.pop().remove()
 

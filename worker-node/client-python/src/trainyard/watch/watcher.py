@@ -63,7 +63,8 @@ class Watcher:
             optimizer = optimizer.optimizer
         self._rows = Rows(model)
         self._report = report
-        self._clock = optimizer
+        # The script may need the memory of an optimizer that it has dropped.
+        self._clock: Callable[[], Any] = weakref.ref(optimizer) if optimizer else lambda: None
         self._is_ours: weakref.WeakKeyDictionary[Any, bool] = weakref.WeakKeyDictionary()
         self._measurement: Measurement | None = None
         self._steps = self._other_steps = self._iteration = self._bytes = 0
@@ -107,6 +108,7 @@ class Watcher:
         self._open = False
         _watchers = tuple(it for it in _watchers if it is not self)
         self._validations.close()
+        self._rows.forget()
         if self._measurement:
             self._measurement.detach()
             self._measurement = None
@@ -136,7 +138,7 @@ class Watcher:
 
     def _begin(self) -> None:
         self._measurement = Measurement(self._rows, self._guarded, self._patience, self._no_step)
-        self._measurement.attach(self._clock, not self._described, traces=self._suspects == 1)
+        self._measurement.attach(self._clock(), not self._described, traces=self._suspects == 1)
 
     def _on_before(self, optimizer: Any) -> None:
         self._stepping = True
@@ -146,7 +148,7 @@ class Watcher:
     def _on_after(self, optimizer: Any) -> None:
         """Most steps are only counted. One that began before this watcher is not even that."""
         waits = not self._measurement and self._steps + 2 < self._due
-        if waits and optimizer is self._clock and not self._validations.is_open:
+        if waits and optimizer is self._clock() and not self._validations.is_open:
             self._validations.steps = self._steps = self._steps + 1
             self._other_steps = 0
         elif self._stepping or (self._measurement and self._measurement.passes):
@@ -156,7 +158,7 @@ class Watcher:
         if optimizer not in self._is_ours:
             own = {id(parameter) for parameter in self._rows.model.parameters()}
             self._is_ours[optimizer] = not own.isdisjoint(parameters_of(optimizer))
-        return self._is_ours[optimizer] or optimizer is self._clock
+        return self._is_ours[optimizer] or optimizer is self._clock()
 
     def _before_step(self, optimizer: Any) -> None:
         if self._measurement and self._concerns(optimizer):
@@ -171,9 +173,9 @@ class Watcher:
             # With a closure, as in Lightning, the backward pass is a part of the step.
             self._measurement.read_gradients(optimizer)
         self._other_steps += 1
-        if self._clock is None or self._other_steps >= _TAKEOVER_STEPS:
-            self._clock = optimizer
-        if optimizer is not self._clock:
+        if self._clock() is None or self._other_steps >= _TAKEOVER_STEPS:
+            self._clock = weakref.ref(optimizer)
+        if optimizer is not self._clock():
             return
         self._steps += self._other_steps if self._other_steps >= _TAKEOVER_STEPS else 1
         self._other_steps = 0
@@ -195,8 +197,8 @@ class Watcher:
         measurement.detach()
         passed = 1 if stepped else measurement.passes
         self._iteration = max(self._steps, self._iteration + passed)
-        optimizers = [it for it, ours in self._is_ours.items() if ours] + [self._clock]
-        layers, probe = measurement.result(stepped, self._clock, optimizers)
+        optimizers = [it for it, ours in self._is_ours.items() if ours] + [self._clock()]
+        layers, probe = measurement.result(stepped, self._clock(), optimizers)
         found = self._find_clues(measurement, layers, probe.get("learningRate", 0))
         probe["step"]["clues"] = present(found)
         names = [layer["layer"] for layer in layers]
@@ -212,7 +214,7 @@ class Watcher:
             self._stop("The run has no room for further samples.")
 
     def _find_clues(self, measurement: Measurement, layers: list[Json], rate: float) -> Json:
-        found = measurement.find_clues(layers, self._clock, list(self._last_steps))
+        found = measurement.find_clues(layers, self._clock(), list(self._last_steps))
         if measurement.loss.is_suspect:
             # Only the second such step records the lines of its operations.
             self._suspects += 1
@@ -224,7 +226,7 @@ class Watcher:
             self._continued = clues.looks_trained(self._rows, rate)
         validation, self._validations.unreported = self._validations.unreported, None
         recent = self._steps - _TAKEOVER_STEPS
-        others = (at >= recent for it, at in self._last_steps.items() if it is not self._clock)
+        others = (at >= recent for it, at in self._last_steps.items() if it is not self._clock())
         return found | {
             "validation": validation,
             "continued": self._continued,

@@ -307,8 +307,11 @@ class ScriptDiagnosisTest {
     script(it -> it.steps = 3).stuck().unwatched().gets();
     script(it -> it.loss = step -> -1).gets();
     script(it -> it.output = new Output(null, "cross_entropy", null, 0.05)).stuck().gets();
-    script(it -> it.output = new Output(null, "cross_entropy", null, 1.0))
-        .gets(SCRIPT_NOT_LEARNING);
+    Script guesses = script(it -> it.output = new Output(null, "cross_entropy", null, 1.0));
+    guesses.gets();
+    guesses.with(it -> it.steps = 1000).gets(SCRIPT_NOT_LEARNING);
+    guesses.with(it -> it.steps = 400).stuck().gets(SCRIPT_NOT_LEARNING);
+    script(it -> it.steps = 9).stuck().unwatched().gets();
     script(it -> it.output = new Output(null, "cross_entropy", null, 1.0))
         .with(it -> it.lossName = null)
         .gets();
