@@ -80,6 +80,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <log4j.version>2.26.1</log4j.version>
+    <jline.version>4.7.1</jline.version>
     <jna.version>5.19.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
     <okhttp.version>5.5.1</okhttp.version>

@@ -6,17 +6,13 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.system.file.Digests;
 import io.trainyard.system.script.BundledClient;
 import io.trainyard.system.script.ScriptHost;
 import io.trainyard.system.script.ScriptLaunch;
 import io.trainyard.system.thread.DaemonThreads;
 import java.io.File;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +43,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     }
     ScriptLaunch launch =
         new ScriptLaunch(
-            request.script().command(), Path.of("").toAbsolutePath(), withHooks(variables), echo());
+            request.script().command(), Path.of("").toAbsolutePath(), withHooks(variables), new ScriptEcho(context.terminal().console(), messages).open(json));
     return track(ScriptRun.begin(context::client, request, messages), launch);
   }
 
@@ -130,16 +126,5 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
         return;
       }
     }
-  }
-
-  /** Unlike System.out, these streams tell when their reader has gone. */
-  private ScriptLaunch.Echo echo() {
-    Console console = context.terminal().console();
-    boolean wide = SystemRequirements.isWindows() && console.isTerminal();
-    OutputStream err =
-        wide ? new DecodedOutput(console.errorWriter()) : new FileOutputStream(FileDescriptor.err);
-    OutputStream out =
-        wide ? new DecodedOutput(console.writer()) : new FileOutputStream(FileDescriptor.out);
-    return new ScriptLaunch.Echo(json ? err : out, err);
   }
 }

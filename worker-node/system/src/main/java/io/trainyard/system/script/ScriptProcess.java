@@ -1,5 +1,7 @@
 package io.trainyard.system.script;
 
+import io.trainyard.system.script.ScriptLaunch.Echo;
+import io.trainyard.system.script.ScriptLaunch.Outlet;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,9 +31,7 @@ record ScriptProcess(
     MlflowDestination.choose(builder.environment(), launch.folder(), relay);
     prepare(builder.environment(), relay);
     builder.environment().putAll(launch.environment());
-    ScriptLaunch.Echo echo = launch.echo();
-    builder.redirectInput(echo == null ? Redirect.PIPE : Redirect.INHERIT);
-    OutputStream nowhere = OutputStream.nullOutputStream();
+    Echo echo = connect(builder);
     Process process;
     List<OutputPump> pumps;
     try (ScriptGuard guard =
@@ -46,18 +46,34 @@ record ScriptProcess(
       Consumer<String> log = input.batches()::printError;
       pumps =
           List.of(
-              OutputPump.start(
-                  process.getInputStream(), echo == null ? nowhere : echo.out(), output),
-              OutputPump.start(
-                  process.getErrorStream(),
-                  echo == null ? nowhere : echo.err(),
-                  log.andThen(line -> input.exit().errorLine(input.batches().hidden(line)))));
+              echo.out().pump(process.getInputStream(), output),
+              echo.err()
+                  .pump(
+                      process.getErrorStream(),
+                      log.andThen(line -> input.exit().errorLine(input.batches().hidden(line)))));
       watch(guard, CompletableFuture.anyOf(process.onExit(), stopped));
     }
+    echo.out().release();
+    echo.err().release();
     for (OutputPump pump : pumps) {
       pump.await();
     }
     return process.waitFor();
+  }
+
+  private Echo connect(ProcessBuilder builder) {
+    Echo echo = launch.echo();
+    if (echo == null) {
+      Outlet nowhere = new Outlet(OutputStream.nullOutputStream(), null);
+      return new Echo(nowhere, nowhere);
+    }
+    builder.redirectInput(Redirect.INHERIT);
+    builder.redirectOutput(echo.out().redirect()).redirectError(echo.err().redirect());
+    if (echo.out().terminal() != null) {
+      // less would wait for keys on the terminal of its error stream, where none arrive.
+      List.of("PAGER", "GIT_PAGER", "MANPAGER").forEach(it -> builder.environment().put(it, "cat"));
+    }
+    return echo;
   }
 
   private void watch(ScriptGuard guard, CompletableFuture<?> over) throws InterruptedException {

@@ -51,7 +51,7 @@ class ScriptHostTest {
       ScriptEnd end =
           host.run(
               new ScriptLaunch(
-                  List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(out, err)));
+                  List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(err, null))));
       assertThat(host.finish(end, PATIENCE)).isTrue();
     }
 
@@ -99,7 +99,7 @@ class ScriptHostTest {
                   command,
                   folder,
                   Map.of(),
-                  new ScriptLaunch.Echo(out, OutputStream.nullOutputStream())));
+                  new ScriptLaunch.Echo(new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(OutputStream.nullOutputStream(), null))));
 
       assertThat(end.state()).isEqualTo(RunState.CANCELLED);
       assertEnded(pid.join());
@@ -140,7 +140,7 @@ class ScriptHostTest {
       var _ =
           host.run(
               new ScriptLaunch(
-                  List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(out, out)));
+                  List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(out, null))));
     }
 
     assertThat(folder.resolve("saved")).hasContent("alive");
