@@ -6,11 +6,13 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.Secrets;
 import io.trainyard.system.file.Digests;
 import io.trainyard.system.script.BundledClient;
 import io.trainyard.system.script.ScriptHost;
 import io.trainyard.system.script.ScriptLaunch;
 import io.trainyard.system.thread.DaemonThreads;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +63,9 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     try (ScriptHost host = ScriptHost.open(spool, run);
         Interruption interruption = new Interruption(host)) {
       run.saveIn(spool);
+      new UncommittedChanges(Secrets.hiding(launch.command(), Map.of()), messages)
+          .in(launch.folder())
+          .ifPresent(diff -> host.keepChanges(new ByteArrayInputStream(diff)));
       Thread earlier = DaemonThreads.unstarted("earlier-runs", () -> deliverEarlier(spools, spool));
       earlier.start();
       ScriptEnd end = interruption.after(host.run(launch));

@@ -72,11 +72,12 @@ public record QueuedScript(
     ScriptView script = Objects.requireNonNull(run.script());
     messages.ended(run.runId(), run.state(), run.reason());
     String results = null;
-    if (!script.files().isEmpty()) {
+    List<ScriptFile> files = script.files().stream().filter(file -> !file.describesRun()).toList();
+    if (!files.isEmpty()) {
       // A folder of their own, so that another computer can replace none of the user's files.
       Path folder = Path.of(SentFolder.RESULTS, run.runId());
       List<ScriptFile> saved =
-          FilesCommand.save(context, run.runId(), script.files(), folder, !json);
+          FilesCommand.save(context, run.runId(), files, folder, !json);
       results = folder.toString();
       messages.say(
           "Saved in "

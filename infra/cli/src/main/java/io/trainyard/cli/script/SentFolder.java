@@ -4,6 +4,7 @@ import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.system.file.Digests;
@@ -44,7 +45,7 @@ final class SentFolder {
   static final String RESULTS = "trainyard-results";
 
   private static final Set<String> UNMENTIONED =
-      Set.of(".git", "__pycache__", ".DS_Store", RESULTS);
+      Set.of(".git", "__pycache__", ".DS_Store", RESULTS, ScriptJob.CHANGES_ENTRY);
   private static final LocalDateTime NO_TIME = LocalDateTime.parse("2000-01-01T00:00");
 
   private final Map<String, Path> entries = new TreeMap<>();
@@ -53,6 +54,7 @@ final class SentFolder {
   private final Path root;
   private final Rules rules;
   private long bytes;
+  private byte[] changes = new byte[0];
 
   /**
    * What is sent.
@@ -159,6 +161,11 @@ final class SentFolder {
     return ignored.contains(path) ? Optional.of("what git ignores") : Optional.empty();
   }
 
+  /** They travel with the folder, so that a retry has them, too. */
+  void addChanges(byte[] diff) {
+    changes = diff;
+  }
+
   boolean has(String name) {
     return entries.containsKey(name) || entries.containsKey(name + "/");
   }
@@ -186,16 +193,25 @@ final class SentFolder {
             new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(zip), hash)))) {
       out.setLevel(Deflater.BEST_SPEED);
       for (Map.Entry<String, Path> file : entries.entrySet()) {
-        ZipEntry entry = new ZipEntry(file.getKey());
-        entry.setTimeLocal(NO_TIME);
+        ZipEntry entry = entry(file.getKey());
         out.putNextEntry(entry);
         done += entry.isDirectory() ? 0 : Files.copy(file.getValue(), out);
         progress.moved(done, bytes);
+      }
+      if (changes.length > 0) {
+        out.putNextEntry(entry(ScriptJob.CHANGES_ENTRY));
+        out.write(changes);
       }
     } catch (AccessDeniedException e) {
       throw unreadable(e);
     }
     return HexFormat.of().formatHex(hash.digest());
+  }
+
+  private static ZipEntry entry(String name) {
+    ZipEntry entry = new ZipEntry(name);
+    entry.setTimeLocal(NO_TIME);
+    return entry;
   }
 
   private static UsageException unreadable(AccessDeniedException e) {

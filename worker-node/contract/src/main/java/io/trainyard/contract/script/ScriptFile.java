@@ -9,12 +9,20 @@ import java.util.regex.Pattern;
  * @param id the SHA-256 of its content
  */
 public record ScriptFile(String name, String id, long bytes) {
+  /** The uncommitted changes of the script. */
+  public static final String CHANGES = "trainyard/changes.diff";
+
   private static final Pattern UNSAFE = Pattern.compile("[\\\\:]|(^|/)[. ]*(/|$)");
 
   public ScriptFile {
     checkName(name);
     ScriptLimits.require(
         id.matches("[0-9a-f]{64}") && bytes >= 0, "id", "A file needs a hash and a size.");
+  }
+
+  /** Whether Trainyard has written it to describe the run, so that it is no result. */
+  public boolean describesRun() {
+    return name.equals(CHANGES) || name.equals("trainyard/packages.txt");
   }
 
   /** Refuses a name that could lead out of the folder into which the file is saved. */

@@ -27,6 +27,9 @@ public record ScriptJob(
   /** The variable that keeps Trainyard's hooks out of a script's Python. */
   public static final Map<String, String> NO_HOOKS = Map.of("TRAINYARD_FOLLOW", "0");
 
+  /** The entry of the folder's zip file that the run keeps as {@link ScriptFile#CHANGES}. */
+  public static final String CHANGES_ENTRY = ".trainyard-changes.diff";
+
   private static final int MAX_ENV_LENGTH = 32_000;
   private static final String RESERVED =
       "(?i)TRAINYARD_.*|HOME|PATH|CUDA_(VISIBLE_DEVICES|DEVICE_ORDER)";

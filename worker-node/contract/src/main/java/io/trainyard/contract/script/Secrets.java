@@ -131,8 +131,12 @@ public final class Secrets {
                     : form.group(1) + mask.apply(form.group(2))));
   }
 
+  static boolean isSecretName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
   private static boolean isSecret(String name, String value) {
-    return NAME.matcher(name).matches()
+    return isSecretName(name)
         ? !value.matches("(?i)(|true|false|none|null),?")
         : KEY.matcher(name).matches() && RANDOM.matcher(value).matches();
   }

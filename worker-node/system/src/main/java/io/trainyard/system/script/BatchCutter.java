@@ -62,6 +62,7 @@ final class BatchCutter {
   private boolean due;
   private int bytes;
   private long sequence;
+  private long lastStep;
   private long nextLine = 1;
   private long windowStart = System.nanoTime();
   private long characters;
@@ -109,6 +110,12 @@ final class BatchCutter {
     }
     reserve(size);
     points.add(point);
+    lastStep = Math.max(lastStep, point.step());
+  }
+
+  /** For values that are measured by the clock, and must not change the step of the run. */
+  synchronized void addAtLastStep(Map<String, Double> values) {
+    add(new ScriptPoint(lastStep, System.currentTimeMillis(), values));
   }
 
   /** Masks secrets, and makes the item fit the limits. A large picture takes a while. */

@@ -2,9 +2,12 @@ package io.trainyard.system.script;
 
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.Secrets;
 import io.trainyard.system.file.OwnerOnly;
+import io.trainyard.system.script.queue.GpuLoad;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +88,11 @@ public final class ScriptHost implements AutoCloseable {
 
   /** Blocks until the process and its descendants have ended. One that cannot start has FAILED. */
   public ScriptEnd run(ScriptLaunch launch, Confinement confinement) throws InterruptedException {
-    return run(launch, confinement, batches::print);
+    try (GpuLoad gpus =
+        new GpuLoad(values -> group.newest().batches().addAtLastStep(values), sender::notice)) {
+      gpus.start(System.getenv(), confinement::gpus, Duration.ofSeconds(5));
+      return run(launch, confinement, batches::print);
+    }
   }
 
   /** The same for a program such as pip, whose output is not that of the script. */
@@ -138,6 +145,17 @@ public final class ScriptHost implements AutoCloseable {
   /** Adds a line to the run's output. */
   public void print(String line) {
     batches.printError(line);
+  }
+
+  /** Has the run keep the uncommitted changes of the script. */
+  public void keepChanges(InputStream diff) {
+    Path file = spool.folder().resolve("changes.diff");
+    try {
+      Files.copy(diff, file);
+      spool.addFile(ScriptFile.CHANGES, file);
+    } catch (IOException e) {
+      sender.notice(Spool.failure(e));
+    }
   }
 
   /** Has the run keep a file, which must stay until {@link #finish}. A refusal is printed. */

@@ -46,9 +46,35 @@ class OutputLinesTest {
   }
 
   @Test
+  void linksTitlesAndModesLeaveOnlyTheirText() {
+    print("\033]0;Größe\007\033[?25l\033(B\033=a \033]8;;file:///x\033\\link\033]8;;\033\\\n\033[?25h");
+    lines.finish();
+
+    assertThat(log).containsExactly("a link");
+  }
+
+  @Test
+  void aLineThatIsEditedKeepsItsLastState() {
+    print("(Pdb) p größe\b\b\b\033[K\033[2Dx\n");
+
+    assertThat(log).containsExactly("(Pdb) p x");
+  }
+
+  @Test
+  void aDisplayOfSeveralRowsKeepsItsFirstAndLastFrameAndWhatIsPrintedAboveIt() {
+    String erase = "\r\033[2K" + "\033[1A\033[2K".repeat(2);
+    print("a0\nb0\nc0" + (erase + "a1\nb1\nc1").repeat(100) + erase + "message\na2\nb2\nc2");
+    print(erase + "a3\nb3\nc3\n");
+    nanos.addAndGet(2_000_000_000L);
+    print("done\n");
+
+    assertThat(log).containsExactly("a0", "b0", "message", "a3", "b3", "c3", "done");
+  }
+
+  @Test
   void anyBytesGiveTheSameBoundedLinesHoweverTheyArrive() {
     Random random = new Random(1);
-    byte[] alphabet = "\r\n\033[Am0ä ".getBytes(StandardCharsets.UTF_8);
+    byte[] alphabet = "\r\n\b\007\033[]ADm01ä ".getBytes(StandardCharsets.UTF_8);
     byte[] bytes = new byte[100_000];
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = i > 40_000 && i < 90_000 ? (byte) 'x' : alphabet[random.nextInt(alphabet.length)];
@@ -63,6 +89,6 @@ class OutputLinesTest {
     assertThat(log)
         .isNotEmpty()
         .isEqualTo(atOnce)
-        .allMatch(line -> line.length() <= 16_000 && !line.contains("\r"));
+        .allMatch(line -> line.length() <= 16_000 && !line.matches("(?s).*[\r\\e].*"));
   }
 }

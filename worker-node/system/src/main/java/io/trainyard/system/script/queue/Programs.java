@@ -43,6 +43,12 @@ public final class Programs {
 
   /** Returns the standard output; throws unless the program succeeds in time. */
   public static String output(ProcessBuilder program, Duration limit) throws IOException {
+    return new String(firstBytes(program, limit, Integer.MAX_VALUE), StandardCharsets.UTF_8);
+  }
+
+  /** The same, but ends the program once it has written so many bytes. */
+  public static byte[] firstBytes(ProcessBuilder program, Duration limit, int most)
+      throws IOException {
     Process process = program.redirectError(ProcessBuilder.Redirect.DISCARD).start();
     var _ =
         CompletableFuture.runAsync(
@@ -51,12 +57,16 @@ public final class Programs {
                 limit.toMillis(), TimeUnit.MILLISECONDS, DaemonThreads.perTask("program-limit")));
     process.getOutputStream().close();
     try (InputStream out = process.getInputStream()) {
-      String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+      byte[] bytes = out.readNBytes(most);
+      if (bytes.length == most) {
+        process.destroyForcibly();
+        return bytes;
+      }
       int code = process.onExit().join().exitValue();
       if (code != 0) {
         throw new IOException(program.command().get(0) + " has ended with exit code " + code + ".");
       }
-      return text;
+      return bytes;
     }
   }
 }

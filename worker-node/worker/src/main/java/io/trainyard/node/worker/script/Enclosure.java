@@ -29,6 +29,7 @@ final class Enclosure implements Confinement {
   private final Map<String, String> owner;
   private final Optional<Sandbox> sandbox;
   private final Optional<InstalledPython> python;
+  private List<String> gpuIds = List.of();
 
   Enclosure(
       ScriptFolder script, Optional<Sandbox> sandbox, ScriptCache cache, Map<String, String> owner)
@@ -66,6 +67,7 @@ final class Enclosure implements Confinement {
   }
 
   void give(GpuLease lease) throws IOException {
+    gpuIds = lease.ids();
     GpuAccess gpus = GpuAccess.of(lease.ids(), sandbox.isPresent(), owner);
     variables.putAll(gpus.variables());
     gpus.devicesIn(Path.of("/dev")).forEach(device -> allow(Access.DEVICE, device));
@@ -110,6 +112,11 @@ final class Enclosure implements Confinement {
   public void inherit(Map<String, String> inherited) {
     inherited.clear();
     inherited.putAll(variables);
+  }
+
+  @Override
+  public List<String> gpus() {
+    return gpuIds;
   }
 
   /** Java would look for the program in the worker's PATH, and so miss those of the environment. */

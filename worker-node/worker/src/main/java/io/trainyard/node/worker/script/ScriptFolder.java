@@ -7,9 +7,11 @@ import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.system.file.PatientFiles;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
@@ -43,6 +45,7 @@ record ScriptFolder(Path work, ScriptJob job, ScriptResources.Archives archives,
         job.folder(),
         Files.createDirectories(folder()),
         ScriptLimits.MAX_FOLDER_BYTES);
+    keepChanges();
     String id = job.data();
     if (id != null) {
       Path cached =
@@ -51,6 +54,16 @@ record ScriptFolder(Path work, ScriptJob job, ScriptResources.Archives archives,
               entry -> unpack("the data", id, entry, ScriptLimits.MAX_DATA_BYTES),
               steps.waiting("Another worker of this computer is fetching the data."));
       link(cached, data().orElseThrow());
+    }
+  }
+
+  private void keepChanges() throws IOException {
+    Path changes = folder().resolve(ScriptJob.CHANGES_ENTRY);
+    if (Files.isRegularFile(changes, LinkOption.NOFOLLOW_LINKS)) {
+      try (InputStream diff = Files.newInputStream(changes)) {
+        steps.host().keepChanges(diff);
+      }
+      PatientFiles.delete(changes);
     }
   }
 
