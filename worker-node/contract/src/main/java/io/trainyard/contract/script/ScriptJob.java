@@ -74,7 +74,7 @@ public record ScriptJob(
 
   ScriptJob masked() {
     Map<String, String> names = new TreeMap<>(variables());
-    names.replaceAll((name, value) -> Secrets.MASK);
+    names.replaceAll((name, value) -> NO_HOOKS.getOrDefault(name, Secrets.MASK));
     return new ScriptJob(folder, data, gpus, dataPath, bytes, names);
   }
 

@@ -65,6 +65,13 @@ class SecretsTest {
   }
 
   @Test
+  void theSwitchForTheHooksIsNoSecret() {
+    ScriptJob job = new ScriptJob("0".repeat(64), null, 0, null, null, ScriptJob.NO_HOOKS);
+
+    assertThat(job.masked().variables()).isEqualTo(ScriptJob.NO_HOOKS);
+  }
+
+  @Test
   void aQueuedScriptIsShownWithoutItsSecretsAndTheValuesOfItsVariables() {
     List<String> words =
         List.of("a --hf-token x=y --password=x&y --use-token --lr 1 --wandb-key k".split(" "));
