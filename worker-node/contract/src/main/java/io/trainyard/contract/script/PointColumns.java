@@ -7,7 +7,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,12 +47,20 @@ final class PointColumns {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
         var out = new DataOutputStream(new DeflaterOutputStream(bytes, deflater, 8_192, true))) {
+      long[] steps = new long[points.size()];
+      long[] times = new long[points.size()];
+      long[] sizes = new long[points.size()];
+      int next = 0;
+      for (ScriptPoint point : points) {
+        steps[next] = point.step();
+        times[next] = point.at();
+        sizes[next++] = point.values().size();
+      }
       out.writeInt(points.size());
-      writeDeltas(points.stream().mapToLong(ScriptPoint::step).toArray(), out);
-      writeDeltas(points.stream().mapToLong(ScriptPoint::at).toArray(), out);
-      long[] sizes = points.stream().mapToLong(point -> point.values().size()).toArray();
+      writeDeltas(steps, out);
+      writeDeltas(times, out);
       writeColumn(sizes, out);
-      writeValues(points, (int) Arrays.stream(sizes).sum(), out);
+      writeValues(points, sum(sizes, Integer.MAX_VALUE), out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -108,7 +115,10 @@ final class PointColumns {
   }
 
   private static void writeColumn(long[] column, DataOutputStream out) throws IOException {
-    long used = Arrays.stream(column).reduce(0, (one, other) -> one | other);
+    long used = 0;
+    for (long number : column) {
+      used |= number;
+    }
     out.writeLong(used);
     byte[] plane = new byte[column.length];
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {

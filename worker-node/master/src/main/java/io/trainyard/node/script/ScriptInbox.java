@@ -3,6 +3,7 @@ package io.trainyard.node.script;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.script.PackedPoints;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptOutput;
@@ -98,7 +99,10 @@ final class ScriptInbox {
         media.addAll(filter.media(batch, known.media()));
         addLines(run, batch.output(), lines);
         Instant now = clock.instant();
-        metrics.add(known.progress().add(run, batch, filter.points(sent), isDiagnosisDue(), now));
+        List<ScriptPoint> kept = filter.points(sent);
+        // Packing takes longer than all the rest, so unchanged points keep their packed form.
+        ScriptBatch stored = kept.equals(sent) ? batch : batch.withPoints(PackedPoints.of(kept));
+        metrics.add(known.progress().add(run, stored, kept, isDiagnosisDue(), now));
         lines.addAll(known.findings().newLines(run, known.progress().findings(), now));
       }
     }

@@ -5,7 +5,6 @@ import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
-import io.trainyard.contract.script.PackedPoints;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptPoint;
@@ -77,6 +76,7 @@ final class ScriptProgress {
   /**
    * Adds a batch, and returns its metric.
    *
+   * @param points those of the batch, unpacked
    * @param diagnose whether the rules are due even without new statistics
    */
   Metric.Iteration add(
@@ -114,7 +114,7 @@ final class ScriptProgress {
         probe == null ? null : probe.learningRate(),
         batch.network(),
         changed || batch.network() != null ? findings : null,
-        new ScriptData(PackedPoints.of(points), probe, losses.training(), losses.validation()));
+        new ScriptData(batch.points(), probe, losses.training(), losses.validation()));
   }
 
   private void measure(@Nullable NetworkSample sample, @Nullable ScriptProbe probe) {
