@@ -40,7 +40,9 @@ record ReportedScript(ScriptsClient scripts, String id) {
     scripts.report(
         id,
         new ScriptReport(
-            List.of(new ScriptBatch(1, points, output, Map.of("lr", rate), null, null, null, List.of(TEXT))),
+            List.of(
+                new ScriptBatch(
+                    1, points, output, Map.of("lr", rate), null, null, null, List.of(TEXT))),
             null));
   }
 

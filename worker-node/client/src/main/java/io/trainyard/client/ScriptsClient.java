@@ -42,7 +42,8 @@ public final class ScriptsClient {
   }
 
   public ScriptReceipt report(String runId, ScriptReport report) {
-    Call call = Call.of(Route.SCRIPT_BATCHES, runId).bytes("application/json", Json.compact(report));
+    Call call =
+        Call.of(Route.SCRIPT_BATCHES, runId).bytes("application/json", Json.compact(report));
     return calls.json(call.asRepeatable(), ScriptReceipt.class);
   }
 

@@ -22,7 +22,9 @@ public final class LiveFindings {
    * @param beforePrinting clears the line, if a progress bar is on it
    */
   public void show(Metric metric, Runnable beforePrinting) {
-    if (metric instanceof Metric.Iteration point && point.script() == null && point.findings() != null) {
+    if (metric instanceof Metric.Iteration point
+        && point.script() == null
+        && point.findings() != null) {
       for (Finding finding : point.findings()) {
         if (shown.add(point.runId() + " " + finding.code())) {
           beforePrinting.run();

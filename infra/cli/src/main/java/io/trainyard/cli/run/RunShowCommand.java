@@ -47,7 +47,8 @@ public final class RunShowCommand extends ClusterCommand {
     Optional<RunChanges.Effect> effect = RunExtras.effect(context, view);
     Optional<RunMedia> media = RunExtras.media(context, view);
     if (json) {
-      return answer(new ShownRun(view, network.orElse(null), effect.orElse(null), media.orElse(null)));
+      return answer(
+          new ShownRun(view, network.orElse(null), effect.orElse(null), media.orElse(null)));
     }
     String dataset =
         context.datasetNames(json, view.asTraining().map(TrainingWork::dataset).stream()).of(view);

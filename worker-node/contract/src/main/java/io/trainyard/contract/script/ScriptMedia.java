@@ -63,7 +63,11 @@ public sealed interface ScriptMedia {
       return caption == null
           ? this
           : new Picture(
-              name, step, at, data, ScriptLimits.shortened(caption, ScriptLimits.MAX_CAPTION_LENGTH));
+              name,
+              step,
+              at,
+              data,
+              ScriptLimits.shortened(caption, ScriptLimits.MAX_CAPTION_LENGTH));
     }
   }
 

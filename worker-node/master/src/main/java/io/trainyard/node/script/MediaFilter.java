@@ -40,40 +40,54 @@ public final class MediaFilter {
     }
     return switch (item) {
       case ScriptMedia.Picture picture when !Pictures.fits(picture.data()) ->
-          Optional.of(String.format(Locale.ROOT, 
-              "A picture of \"%s\" is left out: it must be a PNG, JPEG or GIF file of at most %,d"
-                  + " bytes, with at most %,d pixels on each side and %,d in all frames.",
-              item.name(),
-              ScriptLimits.MAX_PICTURE_BYTES,
-              ScriptLimits.MAX_PICTURE_SIDE,
-              ScriptLimits.MAX_ANIMATION_PIXELS));
+          Optional.of(
+              String.format(
+                  Locale.ROOT,
+                  "A picture of \"%s\" is left out: it must be a PNG, JPEG or GIF file of at most %,d"
+                      + " bytes, with at most %,d pixels on each side and %,d in all frames.",
+                  item.name(),
+                  ScriptLimits.MAX_PICTURE_BYTES,
+                  ScriptLimits.MAX_PICTURE_SIDE,
+                  ScriptLimits.MAX_ANIMATION_PIXELS));
       case ScriptMedia.Histogram bins
           when !Stream.concat(bins.edges().stream(), bins.counts().stream())
               .allMatch(Double::isFinite) ->
-          Optional.of(String.format(Locale.ROOT, "A histogram of \"%s\" is left out: it has NaN or infinity.", item.name()));
+          Optional.of(
+              String.format(
+                  Locale.ROOT,
+                  "A histogram of \"%s\" is left out: it has NaN or infinity.",
+                  item.name()));
       default -> Optional.empty();
     };
   }
 
   private Optional<String> excess(ScriptMedia item, int size) {
     if (items >= ScriptLimits.MAX_MEDIA || bytes + size > ScriptLimits.MAX_MEDIA_BYTES) {
-      return Optional.of(String.format(Locale.ROOT, 
-          "A run can have %,d pictures, texts and histograms with %d MB in all, so further ones"
-              + " are left out.",
-          ScriptLimits.MAX_MEDIA, ScriptLimits.MAX_MEDIA_BYTES / 1_000_000));
+      return Optional.of(
+          String.format(
+              Locale.ROOT,
+              "A run can have %,d pictures, texts and histograms with %d MB in all, so further ones"
+                  + " are left out.",
+              ScriptLimits.MAX_MEDIA,
+              ScriptLimits.MAX_MEDIA_BYTES / 1_000_000));
     }
     if (!counts.containsKey(item.name()) && counts.size() >= ScriptLimits.MAX_NAMES) {
-      return Optional.of(String.format(Locale.ROOT, 
-          "A run can have %d names of pictures, texts and histograms, so further ones are left out.",
-          ScriptLimits.MAX_NAMES));
+      return Optional.of(
+          String.format(
+              Locale.ROOT,
+              "A run can have %d names of pictures, texts and histograms, so further ones are left out.",
+              ScriptLimits.MAX_NAMES));
     }
     int atStep = counts.getOrDefault(item.name(), Map.of()).getOrDefault(item.step(), 0);
     return atStep < ScriptLimits.MAX_MEDIA_PER_STEP
         ? Optional.empty()
-        : Optional.of(String.format(Locale.ROOT, 
-            "\"%s\" can have %d pictures, texts or histograms at one step, so further ones are"
-                + " left out.",
-            item.name(), ScriptLimits.MAX_MEDIA_PER_STEP));
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "\"%s\" can have %d pictures, texts or histograms at one step, so further ones are"
+                    + " left out.",
+                item.name(),
+                ScriptLimits.MAX_MEDIA_PER_STEP));
   }
 
   private void count(String name, long step, int size) {

@@ -25,7 +25,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Writes the batches of scripts into the log, and reads them from the run history. */
 public record StoredScriptTelemetry(
-    RecordLog log, RecordSender sender, TelemetryArchiver archiver, SampledMetrics samples, RunHistory history)
+    RecordLog log,
+    RecordSender sender,
+    TelemetryArchiver archiver,
+    SampledMetrics samples,
+    RunHistory history)
     implements ScriptTelemetry {
   /** Clients expect an answer within 10 s. */
   public static final Duration TIMEOUT = Duration.ofSeconds(8);

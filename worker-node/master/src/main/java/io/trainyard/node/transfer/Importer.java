@@ -128,7 +128,8 @@ public record Importer(Journal journal, ImportDestination destination) {
         limits.admit(
             ExportReader.requireComplete(media),
             _ -> {
-              throw new InvalidExportException("has a picture, text or histogram beyond the limits");
+              throw new InvalidExportException(
+                  "has a picture, text or histogram beyond the limits");
             });
   }
 

@@ -231,7 +231,8 @@ class ScriptTrackerTest {
 
   private static ScriptBatch withoutZeroGrad(long sequence) {
     LayerStatistics layer = new LayerStatistics("fc", 0.1, 0.01, null, null, null, null);
-    ScriptStep step = new ScriptStep("SGD", true, 1, 1, 0, false, null, List.of(), null, null, null);
+    ScriptStep step =
+        new ScriptStep("SGD", true, 1, 1, 0, false, null, List.of(), null, null, null);
     return new ScriptBatch(
         sequence,
         List.of(),
@@ -247,7 +248,8 @@ class ScriptTrackerTest {
   void aLaterSettingNamesTheLoss() {
     send(
         master,
-        new ScriptBatch(1, List.of(), null, Map.of("trainyard.loss", "mse"), null, null, null, List.of()));
+        new ScriptBatch(
+            1, List.of(), null, Map.of("trainyard.loss", "mse"), null, null, null, List.of()));
 
     send(master, batch(2, 1, Map.of("loss", 1.0, "mse", 7.0)));
 
@@ -267,7 +269,9 @@ class ScriptTrackerTest {
 
   @Test
   void aSecretSettingIsMasked() {
-    send(master, new ScriptBatch(1, List.of(), null, Map.of("hub.token", "x"), null, null, null, List.of()));
+    send(
+        master,
+        new ScriptBatch(1, List.of(), null, Map.of("hub.token", "x"), null, null, null, List.of()));
 
     assertThat(Objects.requireNonNull(run().script()).config()).containsEntry("hub.token", "***");
   }

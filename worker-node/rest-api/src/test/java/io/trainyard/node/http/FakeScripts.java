@@ -46,7 +46,8 @@ record FakeScripts(FakeBackend backend) implements Scripts {
 
   @Override
   public ScriptMediaList media(String runId, String name, long step) {
-    return backend.answer("media " + name + " " + step, Route.RUN_MEDIA_STEP, ScriptMediaList.class);
+    return backend.answer(
+        "media " + name + " " + step, Route.RUN_MEDIA_STEP, ScriptMediaList.class);
   }
 
   @Override

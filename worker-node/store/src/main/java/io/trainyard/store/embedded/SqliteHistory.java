@@ -155,7 +155,9 @@ record SqliteHistory(Database database) implements HistoryTable {
 
   @Override
   public Set<String> runIds() {
-    return Set.copyOf(texts("SELECT run_id FROM run_metrics UNION SELECT run_id FROM run_logs UNION SELECT run_id FROM run_media"));
+    return Set.copyOf(
+        texts(
+            "SELECT run_id FROM run_metrics UNION SELECT run_id FROM run_logs UNION SELECT run_id FROM run_media"));
   }
 
   private List<String> texts(String query, Object... values) {

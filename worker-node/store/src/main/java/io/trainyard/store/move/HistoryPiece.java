@@ -54,7 +54,9 @@ record HistoryPiece(String runId) implements Piece {
     RunHistory history = stores.history();
     forEachMetric(history, metric -> fingerprint.add(Json.text(metric)));
     history.forEachLine(runId, line -> fingerprint.add(Json.text(line)));
-    history.media().forEachPage(runId, page -> page.forEach(one -> fingerprint.add(Json.text(one))));
+    history
+        .media()
+        .forEachPage(runId, page -> page.forEach(one -> fingerprint.add(Json.text(one))));
     history.sample(runId).ifPresent(sample -> fingerprint.add("sample", sample));
   }
 

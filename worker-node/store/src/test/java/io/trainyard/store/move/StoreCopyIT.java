@@ -59,7 +59,8 @@ class StoreCopyIT {
   private static final ByteBuffer MODEL = Samples.noise(2_500_000, 2);
   private static final EmbeddingKey KEY = new EmbeddingKey(Checksums.sha256(CHUNK), "e", 4, 2);
 
-  private static final StoredMedia TEXT = new StoredMedia(1, 0, new ScriptMedia.Text("t", 2, 3, "x"));
+  private static final StoredMedia TEXT =
+      new StoredMedia(1, 0, new ScriptMedia.Text("t", 2, 3, "x"));
 
   @AutoClose private final TestStores source = TestStores.embedded();
   @AutoClose private final TestStores target = TestStores.embedded();

@@ -62,7 +62,14 @@ public final class ClusterTestStores implements TestStores {
     var _ = emptyLog();
     emptyBlobs();
     CassandraTables.truncate(
-        session(), "datasets", "run_metrics", "run_metric_samples", "run_logs", "run_media", "run_media_entries", "predict_tokens");
+        session(),
+        "datasets",
+        "run_metrics",
+        "run_metric_samples",
+        "run_logs",
+        "run_media",
+        "run_media_entries",
+        "predict_tokens");
     return stores();
   }
 

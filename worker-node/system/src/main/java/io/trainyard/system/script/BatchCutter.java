@@ -94,8 +94,7 @@ final class BatchCutter {
   }
 
   private void addLine(Line line) {
-    String text =
-        Words.safe(hidden(line.text(), ScriptLimits.MAX_LINE_LENGTH));
+    String text = Words.safe(hidden(line.text(), ScriptLimits.MAX_LINE_LENGTH));
     makeRoom(List.of(text, lines.size()));
     if (line.error()) {
       errors.add(lines.size());
@@ -249,7 +248,14 @@ final class BatchCutter {
                 errors.isEmpty() ? null : Set.copyOf(errors));
     ScriptBatch batch =
         new ScriptBatch(
-            ++sequence, PackedPoints.of(points), output, config.isEmpty() ? null : config, network, probe, load, media);
+            ++sequence,
+            PackedPoints.of(points),
+            output,
+            config.isEmpty() ? null : config,
+            network,
+            probe,
+            load,
+            media);
     nextLine += lines.size();
     points.clear();
     media.clear();
