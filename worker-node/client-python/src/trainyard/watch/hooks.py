@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from torch import nn
+from torch._dynamo.callback import callback_handler
 
 Guard = Callable[[Callable[..., None]], Callable[..., None]]
 
@@ -46,15 +47,22 @@ class ModuleHook:
             nn.modules.module.register_module_forward_hook(called),
             nn.modules.module.register_module_module_registration_hook(self._adopted),
         ]
+        # A compiled function would depend on the hook, and fail if it went during the compilation.
+        callback_handler.register_start_callback(self._unhook)
+
+    def _unhook(self, *_: Any) -> None:
+        self._handles[0].remove()
 
     def _adopted(self, parent: nn.Module, *_: Any) -> None:
         """torch.compile and a strict torch.export wrap the model, and bear no hook on modules."""
         if type(parent).__module__.startswith("torch._dynamo"):
-            self._handles[0].remove()
+            self._unhook()
 
     def remove(self) -> None:
         for handle in self._handles:
             handle.remove()
+        if self._unhook in callback_handler.start_callbacks:
+            callback_handler.remove_start_callback(self._unhook)
 
 
 def has_compiled() -> bool:

@@ -13,9 +13,9 @@ from .figures import RESHAPES, present, rounded, sample
 
 _MAX_NODES = 48
 _MAX_VALUES = 4096
+_NLL = ("NllLoss", "NllLoss2D")
 _KINDS = {
-    "NllLoss": "classes",
-    "NllLoss2D": "classes",
+    **dict.fromkeys(_NLL, "classes"),
     "BinaryCrossEntropy": "binary",
     "BinaryCrossEntropyWithLogits": "binary",
     "MseLoss": "regression",
@@ -35,12 +35,14 @@ class Loss:
         self._found: dict[str, Any] = {}
         self._labels: list[Tensor] = []
         self._classes = 0
+        self._names: set[str] = set()
         # Whether the line of an operation is worth a slow forward pass that records it.
         self.is_suspect = False
 
     def read(self, root: Tensor, tokens: Tensor | None) -> None:
         self._found.setdefault("place", hooks.place(hooks.callers()))
         for node, user in _walk(root.grad_fn):
+            self._names.add(_name(node))
             if size := _broadcast_size(node, user):
                 self._suspect(node, broadcast=size)
             kind = _KINDS.get(_name(node))
@@ -85,6 +87,17 @@ class Loss:
         self.is_suspect = True
         frames = _FRAME.findall("".join(node.metadata.get("traceback_", ())))
         self._found |= present(evidence | {"place": hooks.place(reversed(frames))})
+
+    def confirm(self, output: dict[str, Any]) -> dict[str, Any]:
+        """While all outputs are nearly equal, the gradient of one loss looks like another's."""
+        function, loss = output.get("function"), output.get("loss")
+        if output.get("logProbabilities") is False:
+            agrees = "Log" not in self._names and not self._names.isdisjoint(_NLL)
+        elif function == "sigmoid" and loss == "binary_cross_entropy":
+            agrees = "BinaryCrossEntropyWithLogits" in self._names
+        else:
+            agrees = function not in ("sigmoid", "softmax") or "LogSoftmax" in self._names
+        return output if agrees else present({"function": function})
 
     def result(self) -> dict[str, Any] | None:
         if not self._found:

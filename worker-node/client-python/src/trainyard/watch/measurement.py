@@ -173,7 +173,7 @@ class Measurement:
             "evaluating": self._evaluating,
             "idle": [idle for row in self._rows.all if (idle := self._idle(row, held))],
             "input": self.forward.input_figures(),
-            "output": self.forward.output or None,
+            "output": self.loss.confirm(self.forward.output) or None,
         }
         rates = [
             float(it["lr"]) for it in getattr(clock, "param_groups", ()) if it.get("lr") is not None

@@ -65,7 +65,7 @@ class Validations:
 
     def _attach(self) -> None:
         if self._rows.compiled or hooks.has_compiled():
-            self.close()
+            self._due = sys.maxsize
         else:
             self.is_open, self._hook = True, hooks.ModuleHook(self._called)
 

@@ -207,7 +207,9 @@ class Watcher:
             probe |= self._rows.describe()
         network = {"iteration": self._iteration, "layers": layers}
         self._bytes += len(json.dumps([network, probe]))
-        self._due = self._steps + self._gap()
+        # The master waits for a second measurement, which should not take as long again.
+        begins = self._last and "evaluating" in probe["step"].keys() - self._last[1]["step"].keys()
+        self._due = self._steps + (1 if begins else self._gap())
         self._last = network, probe
         self._report(network, probe)
         if self._bytes > _MAX_BYTES:

@@ -79,8 +79,7 @@ record LoopRules(ScriptEvidence evidence) {
             it -> misfit(it).map(kind -> it.found(FindingCode.SCRIPT_OUTPUT_MISFITS_LOSS, kind)));
   }
 
-  /** Q-learning has the gradient of NLL while its Huber loss is linear. */
-  private Optional<Integer> misfit(Measurement measured) {
+  private static Optional<Integer> misfit(Measurement measured) {
     return Optional.ofNullable(measured.step().output())
         .map(output ->
             switch (output.function() + " " + output.loss()) {
@@ -88,7 +87,7 @@ record LoopRules(ScriptEvidence evidence) {
               case "sigmoid cross_entropy" -> 1;
               case "sigmoid binary_cross_entropy" -> 2;
               default ->
-                  Objects.equals(output.logProbabilities(), false) && !evidence.hasMovingTargets()
+                  Objects.equals(output.logProbabilities(), false)
                       ? 3
                       : -1;
             })
