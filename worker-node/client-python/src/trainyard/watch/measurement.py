@@ -92,7 +92,9 @@ class Measurement:
             self.loss.read(root, self.forward.tokens if self._losses == 1 else None)
 
     def _read_schedule(self, scheduler: Any, *_: Any) -> None:
-        if any(parameters_of(scheduler.optimizer) & set(map(id, it.weights)) for it in self._before):
+        if any(
+            parameters_of(scheduler.optimizer) & set(map(id, it.weights)) for it in self._before
+        ):
             self._schedule = clues.schedule(scheduler) or self._schedule
 
     def detach(self) -> None:
