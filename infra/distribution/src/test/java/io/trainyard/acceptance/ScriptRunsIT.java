@@ -2,12 +2,18 @@ package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptOutput;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.LogLine;
 import java.io.IOException;
@@ -15,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +38,27 @@ class ScriptRunsIT {
   ScriptRunsIT(Mode mode) throws IOException {
     cluster = mode.shared();
     client = TeamMember.host(cluster).client();
+  }
+
+  @Test
+  void theTrainingsOfACommandAreRunsInAGroup() {
+    var command = new ScriptSpec(List.of("python", "folds.py"), "laptop", null, null);
+    var request = new ScriptRequest(command, "given", List.of("mine"));
+    String first = client.scripts().begin(request, UUID.randomUUID().toString()).runId();
+
+    String second = client.scripts().training(first, new ScriptTraining(2, null, null)).runId();
+    RunView named = client.scripts().training(first, new ScriptTraining(2, "fold", List.of("k=1")));
+    RunView own = client.scripts().training(first, new ScriptTraining(1, "ignored", List.of("a")));
+
+    assertThat(List.of(own, named))
+        .extracting(RunView::runId, RunView::name, RunView::tags)
+        .containsExactly(
+            tuple(first, "given", List.of("group=" + first, "mine", "a")),
+            tuple(second, "fold", List.of("group=" + first, "mine", "k=1")));
+    for (String id : List.of(first, second)) {
+      client.scripts().end(id, new ScriptEnd(RunState.SUCCEEDED, null, 0));
+      client.runs().remove(id);
+    }
   }
 
   @Test

@@ -6,7 +6,10 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
@@ -54,6 +57,28 @@ class CallerTest {
         .containsExactly(scenario.run("script"));
     assertThat(new Caller(alice, true, "laptop").runs(scenario.run("script"))).isFalse();
     assertThat(new Caller(alice, false, null).runs(scenario.run("script"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "desk, bob, group=script, true",
+    "laptop, bob, group=script, false",
+    "desk, carol, group=script, false",
+    "desk, bob, group=waiting, false",
+    "desk, bob, baseline, false"
+  })
+  void aComputerReportsForTheFurtherRunsOfItsScript(
+      String computer, String person, String tag, boolean may) {
+    RunScenario scenario = new RunScenario();
+    Owner owner = scenario.worker("desk-worker-1");
+    scenario.script("script", "bob", 0).opened("script", 1).claimed("script", owner);
+    ScriptSpec command = new ScriptSpec(List.of("python"), null, null, null);
+    var further = new ScriptRunSpec(command, null, List.of(tag), person);
+    scenario.script("waiting", "bob", 0).then(Submitted.of("further", further, "hash"));
+    var caller = new Caller(new Person("alice", Role.VIEWER, null, null, List.of()), true, computer);
+
+    assertThat(caller.runsGroupOf(scenario.run("further"), scenario.registry()::find))
+        .isEqualTo(may);
   }
 
   @Test
