@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,7 +113,7 @@ class RunScriptIT {
   }
 
   @Test
-  void whatTheRealClientsOfMlflowReportArrivesAsOneRun() {
+  void whatTheRealClientsOfMlflowReportArrivesAsAGroupOfRuns() {
     ShellCommand.Result result =
         ShellCommand.run(
             folder,
@@ -137,36 +135,34 @@ class RunScriptIT {
                     .toString()));
 
     assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.err()).containsPattern("refused: ENDPOINT_NOT_FOUND.*not support.* at once");
+    assertThat(result.err()).containsPattern("refused: ENDPOINT_NOT_FOUND.*cannot answer.* at once");
     String id = result.json().path("runId").asText();
     JsonNode run = run(id);
     assertThat(run.path("name").asText()).isEqualTo("unchanged");
-    assertThat(run.path("tags").toString()).isEqualTo("[\"stage=trial\"]");
-    assertThat(
-            Stream.of("rate", "depth", "width", "hidden_size")
-                .map(key -> run.at("/script/config/" + key).asText()))
-        .containsExactly("0.1", "3", "2", "8");
+    assertThat(run.path("tags").toString()).isEqualTo("[\"group=%s\",\"stage=trial\"]", id);
+    assertThat(run.at("/script/config/rate").asText()).isEqualTo("0.1");
     assertThat(run.at("/script/files").findValuesAsText("name"))
-        .contains("texts/notes ä+.txt")
-        .anyMatch(name -> name.endsWith(".ckpt"));
+        .contains("texts/notes ä+.txt", "model/model.pkl");
+    assertThat(steps(id))
+        .containsAllEntriesOf(Map.of("plain", "[0,10,20]", "stepless", "[0,1,2]", "odd", "[0]"));
+    for (String name : List.of("by-lightning", "copied")) {
+      assertThat(run(name).at("/script/config/width").asText()).isEqualTo("2");
+      assertThat(run(name).at("/script/files").findValuesAsText("name"))
+          .anyMatch(file -> file.endsWith(".ckpt"));
+      assertThat(steps(name)).containsEntry("lightning_loss", "[0,1,2,3]");
+    }
+    assertThat(run("by-transformers").at("/script/config/hidden_size").asText()).isEqualTo("8");
+    // Transformers logs through a pool of threads, so its points arrive in any order.
+    assertThat(steps("by-transformers").getOrDefault("loss", "").split("\\D", -1))
+        .containsOnlyOnce("1", "2", "3", "4", "5");
+  }
+
+  private Map<String, String> steps(String run) {
     Map<String, String> steps = new HashMap<>();
     cluster
-        .getJson("/api/v1/runs/" + id + "/series")
+        .getJson("/api/v1/runs/" + run + "/series")
         .path("curves")
         .forEach(curve -> steps.put(curve.path("name").asText(), curve.path("steps").toString()));
-    assertThat(steps)
-        .containsAllEntriesOf(
-            Map.of(
-                "plain",
-                "[0,10,20]",
-                "stepless",
-                "[0,1,2]",
-                "odd",
-                "[0]",
-                "lightning_loss",
-                "[0,1,2,3]"));
-    // Transformers logs through a pool of threads, so its points arrive in any order.
-    assertThat(Objects.requireNonNull(steps.get("loss")).replaceAll("[\\[\\]]", "").split(",", -1))
-        .containsExactlyInAnyOrder("1", "2", "3", "4", "5");
+    return steps;
   }
 }

@@ -1,6 +1,8 @@
 package io.trainyard.system.script;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.HashMap;
@@ -11,9 +13,12 @@ import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** MLflow's logged models, each of which is a folder of its run. Not thread-safe. */
+/**
+ * MLflow's logged models, each of which is a folder of its run, and as much of a registry as its
+ * client needs to register them. Not thread-safe.
+ */
 final class MlflowModels {
-  private static final Pattern BY_NAME = Pattern.compile("name = '(.*)'");
+  private static final Pattern BY_NAME = Pattern.compile("name *= *'([^']*)'");
 
   private record Model(String id, String name, String run, String folder) {
     Object view() {
@@ -31,6 +36,8 @@ final class MlflowModels {
 
   private final SequencedMap<String, Model> models = new LinkedHashMap<>();
   private final Map<String, Integer> uses = new HashMap<>();
+  private final Map<String, JsonNode> registered = new HashMap<>();
+  private final Map<String, Integer> versions = new HashMap<>();
 
   /** A name can be used again, such as for each epoch, and must not replace the earlier files. */
   Object create(JsonNode request) {
@@ -50,6 +57,28 @@ final class MlflowModels {
           ErrorCode.NOT_FOUND, "`trainyard run` knows only the models that this script has logged.");
     }
     return Map.of("model", model.view());
+  }
+
+  Object register(JsonNode request) {
+    registered.putIfAbsent(request.path("name").asText(), request);
+    return registered(request.path("name").asText());
+  }
+
+  Object registered(String name) {
+    JsonNode entry = registered.get(name);
+    if (entry == null) {
+      throw new TrainyardException(
+          ErrorCode.NOT_FOUND, "`trainyard run` knows only what this script has registered.");
+    }
+    return Map.of("registered_model", entry);
+  }
+
+  Object addVersion(JsonNode request) {
+    int version = versions.merge(request.path("name").asText(), 1, Integer::sum);
+    ObjectNode entry = JsonNodeFactory.instance.objectNode();
+    request.properties().forEach(field -> entry.set(field.getKey(), field.getValue()));
+    return Map.of(
+        "model_version", entry.put("version", Integer.toString(version)).put("status", "READY"));
   }
 
   /** This is how MLflow resolves "runs:/ID/NAME", which means the newest model of that name. */

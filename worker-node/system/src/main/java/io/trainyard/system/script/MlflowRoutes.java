@@ -132,6 +132,7 @@ final class MlflowRoutes {
       case "POST runs/update" -> update(id, request);
       case "POST logged-models" -> models.create(request);
       case "POST logged-models/search" -> models.search(request.path("filter").asText());
+      case "GET registered-models/get" -> models.registered(request.path("name").asText());
       default -> route.contains(" logged-models/") ? model(route) : notKept(route, request);
     };
   }
@@ -173,9 +174,7 @@ final class MlflowRoutes {
 
   /** Answers with as much as MLflow's client needs to go on. */
   private Object notKept(String route, JsonNode request) {
-    String name = request.path("name").asText("");
-    // Before it sets an alias or a tag, the client checks that the model is no prompt.
-    if (READS.matcher(route).matches() && !route.equals("GET registered-models/get")) {
+    if (READS.matcher(route).matches()) {
       throw new TrainyardException(
           ErrorCode.NOT_FOUND,
           "`trainyard run` cannot answer %s. To use MLflow's own store as well, set MLFLOW_TRACKING_URI."
@@ -190,15 +189,15 @@ final class MlflowRoutes {
                   case "runs", "experiments" -> "changes to " + subject;
                   default -> ScriptLimits.shortened(subject, 40);
                 }));
-    return switch (subject) {
-      case "registered-models" -> Map.of("registered_model", Map.of("name", name));
-      case "model-versions" ->
-          Map.of("model_version", Map.of("name", name, "version", "1", "status", "READY"));
-      case TRACES -> {
+    return switch (route) {
+      case "POST registered-models/create" -> models.register(request);
+      case "POST model-versions/create" -> models.addVersion(request);
+      case "POST traces" -> {
         var tags = Map.of("mlflow.artifactLocation", "mlflow-artifacts:/" + TRACES);
         yield Map.of("trace", Map.of("trace_info", Map.of("tags", tags)));
       }
-      default -> Map.of();
+      // An assessment, for one, is answered with itself.
+      default -> request;
     };
   }
 

@@ -104,7 +104,7 @@ final class ScriptRelay implements AutoCloseable {
     } else if (tracking.lookingAt()) {
       return mlflow.answer(
           method + " " + tracking.replaceFirst(""),
-          method.equals("POST") ? read(body, JsonNode.class) : query(exchange));
+          method.matches("POST|PATCH") ? read(body, JsonNode.class) : query(exchange));
     }
     String sender = path.replaceFirst("^/api/v1/runs/([^/]{1,64})/.*", "$1");
     return switch (method + " " + path.replace("/runs/" + sender + "/", "/runs/ID/")) {
