@@ -16,6 +16,7 @@ import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.system.script.TrainingIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class ScriptRunsIT {
         .extracting(RunView::runId, RunView::name, RunView::tags)
         .containsExactly(
             tuple(first, "given", List.of("group=" + first, "mine", "a")),
-            tuple(second, "fold", List.of("group=" + first, "mine", "k=1")));
+            tuple(TrainingIds.of(first, 2), "fold", List.of("group=" + first, "mine", "k=1")));
     for (String id : List.of(first, second)) {
       client.scripts().end(id, new ScriptEnd(RunState.SUCCEEDED, null, 0));
       client.runs().remove(id);

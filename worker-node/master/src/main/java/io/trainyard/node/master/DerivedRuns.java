@@ -23,6 +23,7 @@ import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.node.choice.CloneDefaults;
 import io.trainyard.node.choice.GivenKeys;
 import io.trainyard.node.choice.RunSettings;
@@ -35,6 +36,7 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.SaferLearningRate;
 import io.trainyard.node.service.Datasets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -69,8 +71,10 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
       throw illegalTransition(parent, "only " + parent.person() + " can queue this script again");
     }
     ScriptSpec script = parent.spec().asScript().orElseThrow();
-    var spec =
-        new ScriptRunSpec(script, parent.annotations().name(), parent.annotations().tags(), person);
+    // The trainings of the new command form a group of their own.
+    List<String> tags = new ArrayList<>(parent.annotations().tags());
+    tags.remove(ScriptTraining.GROUP + parent.id());
+    var spec = new ScriptRunSpec(script, parent.annotations().name(), tags, person);
     return NewRun.of(spec, new Lineage(parent.id(), Kind.RETRY), parent.priority());
   }
 

@@ -14,11 +14,6 @@ import java.util.stream.Stream;
 
 /** The names and tags of the runs of one command, whose own run is {@code first}. */
 record GroupLabels(Run first) {
-  /** No header can contain a line break, so nobody can take this key with another request. */
-  String key(int number) {
-    return first.id() + "\n" + number;
-  }
-
   /** It is the same for each repetition, as its key requires. */
   ScriptRequest furtherRun() {
     ScriptSpec own = Objects.requireNonNull(first.script()).spec();

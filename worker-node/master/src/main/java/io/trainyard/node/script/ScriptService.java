@@ -33,6 +33,7 @@ import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.StoredMedia;
+import io.trainyard.system.script.TrainingIds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -78,7 +79,8 @@ public record ScriptService(
       Run run = first;
       if (training.number() > 1) {
         String person = first.spec().submittedBy();
-        run = script(begin(labels.furtherRun(), person, labels.key(training.number())).runId());
+        String key = TrainingIds.key(runId, training.number());
+        run = script(begin(labels.furtherRun(), person, key).runId());
         labels
             .changes(first, new ScriptTraining(1, null, null), true)
             .ifPresent(change -> runs.annotate(runId, change));

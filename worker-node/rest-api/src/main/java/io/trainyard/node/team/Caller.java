@@ -10,12 +10,14 @@ import io.trainyard.contract.team.Role;
 import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.Run;
+import io.trainyard.system.script.TrainingIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,13 +46,14 @@ public record Caller(Person person, boolean lends, @Nullable String computer) {
 
   /** Whether it runs the queued script of which this run is a further training. */
   boolean runsGroupOf(Run run, Function<String, Optional<Run>> runs) {
-    // Unlike the current tags, those of the submission cannot be changed.
-    return run.isTracked()
-        && run.spec().tags().stream()
-            .limit(1)
-            .filter(tag -> tag.startsWith(ScriptTraining.GROUP))
-            .flatMap(tag -> runs.apply(tag.substring(ScriptTraining.GROUP.length())).stream())
-            .anyMatch(first -> runs(first) && first.person().equals(run.person()));
+    // Anyone can give a run this tag, but not this id.
+    return run.spec().tags().stream()
+        .filter(tag -> tag.startsWith(ScriptTraining.GROUP))
+        .flatMap(tag -> runs.apply(tag.substring(ScriptTraining.GROUP.length())).stream())
+        .filter(this::runs)
+        .anyMatch(first ->
+            IntStream.rangeClosed(2, ScriptTraining.MAX_NUMBER)
+                .anyMatch(number -> TrainingIds.of(first.id(), number).equals(run.id())));
   }
 
   public String name() {

@@ -14,6 +14,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.system.script.TrainingIds;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,23 +62,23 @@ class CallerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "desk, bob, group=script, true",
-    "laptop, bob, group=script, false",
-    "desk, carol, group=script, false",
-    "desk, bob, group=waiting, false",
-    "desk, bob, baseline, false"
+    "desk, script, script, true",
+    "laptop, script, script, false",
+    "desk, script, other, false",
+    "desk, waiting, waiting, false"
   })
   void aComputerReportsForTheFurtherRunsOfItsScript(
-      String computer, String person, String tag, boolean may) {
+      String computer, String tagged, String first, boolean may) {
     RunScenario scenario = new RunScenario();
     Owner owner = scenario.worker("desk-worker-1");
     scenario.script("script", "bob", 0).opened("script", 1).claimed("script", owner);
     ScriptSpec command = new ScriptSpec(List.of("python"), null, null, null);
-    var further = new ScriptRunSpec(command, null, List.of(tag), person);
-    scenario.script("waiting", "bob", 0).then(Submitted.of("further", further, "hash"));
+    var further = new ScriptRunSpec(command, null, List.of("group=" + tagged), "bob");
+    String id = TrainingIds.of(first, 2);
+    scenario.script("waiting", "bob", 0).then(Submitted.of(id, further, "hash"));
     var caller = new Caller(new Person("alice", Role.VIEWER, null, null, List.of()), true, computer);
 
-    assertThat(caller.runsGroupOf(scenario.run("further"), scenario.registry()::find))
+    assertThat(caller.runsGroupOf(scenario.run(id), scenario.registry()::find))
         .isEqualTo(may);
   }
 

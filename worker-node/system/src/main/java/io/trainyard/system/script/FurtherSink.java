@@ -23,7 +23,7 @@ final class FurtherSink implements ScriptSink {
   private final ScriptSink first;
   private final SpoolSender voice;
   private @Nullable ScriptSink begun;
-  private volatile @Nullable Named named;
+  private volatile String name = "";
 
   FurtherSink(int number, ScriptSink first, SpoolSender voice) {
     this.number = number;
@@ -33,14 +33,14 @@ final class FurtherSink implements ScriptSink {
 
   @Override
   public Optional<String> id() {
-    return Optional.ofNullable(named).map(Named::id);
+    return first.id().map(id -> TrainingIds.of(id, number));
   }
 
   /** Its sender knows no other training than its own. */
   @Override
   public synchronized Named label(ScriptTraining own) {
     Named run = first.label(new ScriptTraining(number, own.name(), own.tags()));
-    named = run;
+    name = run.name();
     if (begun == null) {
       begun = first.forRun(run.id());
       voice.say("Training %s is run %s (%s).".formatted(number, run.id(), run.name()));
@@ -58,7 +58,6 @@ final class FurtherSink implements ScriptSink {
   @Override
   public ScriptReceipt report(ScriptReport report) {
     ScriptReceipt receipt = run().report(report);
-    String name = Objects.requireNonNull(named).name();
     receipt.findings().stream()
         .filter(finding -> warned.add(finding.code()))
         .forEach(finding -> voice.say("Warning for " + name + ": " + finding.text()));

@@ -172,7 +172,7 @@ class ScriptRelayTest {
 
     assertThat(master.training(2).end.get().reason()).isEqualTo("***");
     master.training(2).state = RunState.CANCELLED;
-    assertThat(report(second, 2).path("id").asText()).isEqualTo("r-2");
+    assertThat(report(second, 2).path("id").asText()).isEqualTo(TrainingIds.of("r-1", 2));
     finish(DONE);
 
     assertThat(master.training(2).config()).containsEntry("login", "***");
