@@ -135,7 +135,8 @@ class RunScriptIT {
                     .toString()));
 
     assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.err()).containsPattern("refused: ENDPOINT_NOT_FOUND.*cannot answer.* at once");
+    assertThat(result.err())
+        .containsPattern("refused: ENDPOINT_NOT_FOUND.*cannot answer.* at once");
     String id = result.json().path("runId").asText();
     JsonNode run = run(id);
     assertThat(run.path("name").asText()).isEqualTo("unchanged");

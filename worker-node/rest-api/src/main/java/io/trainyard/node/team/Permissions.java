@@ -29,7 +29,8 @@ import java.util.regex.Matcher;
 public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploads) {
   /** All that a computer may do with the script of another person, which it runs. */
   private static final Set<Route> OF_RUNNING_COMPUTER =
-      Set.of(Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_END, Route.SCRIPT_TRAINING);
+      Set.of(
+          Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_END, Route.SCRIPT_TRAINING);
 
   public People people() {
     return storage.people();

@@ -76,10 +76,10 @@ class CallerTest {
     var further = new ScriptRunSpec(command, null, List.of("group=" + tagged), "bob");
     String id = TrainingIds.of(first, 2);
     scenario.script("waiting", "bob", 0).then(Submitted.of(id, further, "hash"));
-    var caller = new Caller(new Person("alice", Role.VIEWER, null, null, List.of()), true, computer);
+    var caller =
+        new Caller(new Person("alice", Role.VIEWER, null, null, List.of()), true, computer);
 
-    assertThat(caller.runsGroupOf(scenario.run(id), scenario.registry()::find))
-        .isEqualTo(may);
+    assertThat(caller.runsGroupOf(scenario.run(id), scenario.registry()::find)).isEqualTo(may);
   }
 
   @Test

@@ -25,12 +25,18 @@ final class MlflowModels {
       return Map.of(
           "info",
           Map.of(
-              "model_id", id,
-              "experiment_id", "0",
-              "name", name,
-              "source_run_id", run,
-              "status", "LOGGED_MODEL_READY",
-              "artifact_uri", "mlflow-artifacts:/" + folder));
+              "model_id",
+              id,
+              "experiment_id",
+              "0",
+              "name",
+              name,
+              "source_run_id",
+              run,
+              "status",
+              "LOGGED_MODEL_READY",
+              "artifact_uri",
+              "mlflow-artifacts:/" + folder));
     }
   }
 
@@ -54,7 +60,8 @@ final class MlflowModels {
     Model model = models.get(id);
     if (model == null) {
       throw new TrainyardException(
-          ErrorCode.NOT_FOUND, "`trainyard run` knows only the models that this script has logged.");
+          ErrorCode.NOT_FOUND,
+          "`trainyard run` knows only the models that this script has logged.");
     }
     return Map.of("model", model.view());
   }

@@ -49,7 +49,8 @@ final class ScriptRelay implements AutoCloseable {
   private final TrainyardRoutes own;
   private final MlflowRoutes mlflow;
 
-  ScriptRelay(String secret, CommandRuns group, ExitReason exit, List<String> command) throws IOException {
+  ScriptRelay(String secret, CommandRuns group, ExitReason exit, List<String> command)
+      throws IOException {
     // Otherwise each answer waits 40 ms between its head and its body.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     prefix = "/" + secret;

@@ -225,7 +225,9 @@ class ScriptRelayTest {
   @Test
   void underTorchrunNeitherALateRankNorASharedRunDoublesPoints() throws Exception {
     relay.close();
-    relay = new ScriptRelay("secret", group, new ExitReason(), List.of("/venv/bin/torchrun", "train.py"));
+    relay =
+        new ScriptRelay(
+            "secret", group, new ExitReason(), List.of("/venv/bin/torchrun", "train.py"));
     update("shared", "RUNNING");
     log("shared", 1, 1);
     log("shared", 1, 2);
