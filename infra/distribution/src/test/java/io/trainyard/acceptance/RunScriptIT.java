@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,39 @@ class RunScriptIT {
     await().until(() -> child.info().command().isEmpty());
     assertThat(start("next", "true").waitFor()).isZero();
     assertThat(run("killed").path("reason").asText()).contains("was killed");
+  }
+
+  @Test
+  void inATerminalTheScriptHasOneAndItsRunKeepsTheUncommittedChanges() throws Exception {
+    Files.writeString(folder.resolve("pause.py"), "answer = 41\nbreakpoint()\n");
+    String user =
+        """
+        import os, pty, sys
+        os.system("git init -q && git add pause.py")
+        pid, terminal = pty.fork()
+        if not pid:
+            os.execve(sys.argv[1], sys.argv[1:], os.environ | {"TERM": "xterm"})
+        for keys in (b"p answer + 1\\r", b"\\x1bOA\\r", b"c\\r"):
+            seen = b""
+            while b"(Pdb) " not in seen.split(b"42")[-1] or (keys[:1] != b"p" and b"42" not in seen):
+                seen += os.read(terminal, 65536)
+            os.write(terminal, keys)
+        sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
+        """;
+    String python = RealWeights.python("client-python", "worker-node/client-python");
+    ProcessBuilder builder =
+        new ProcessBuilder(python, "-c", user, PROGRAM, "run", "--name=pdb", python, "pause.py");
+    builder.environment().put("TRAINYARD_HOME", cluster.home().toString());
+    Process command = builder.directory(folder.toFile()).start();
+
+    try {
+      assertThat(command.waitFor(Duration.ofMinutes(1))).isTrue();
+    } finally {
+      command.toHandle().destroy();
+    }
+    assertThat(command.exitValue()).isZero();
+    assertThat(run("pdb").at("/script/files").findValuesAsText("name"))
+        .contains("trainyard/changes.diff");
   }
 
   @Test

@@ -20,21 +20,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a script on this computer. */
 record LocalScript(CommandContext context, boolean json, ScriptMessages messages) {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Path FOLDER = Path.of("").toAbsolutePath();
   private static final int NOT_STARTED = 127;
 
   /** Returns the script's exit code. */
   int run(ScriptRequest request, Map<String, String> variables)
       throws IOException, InterruptedException {
+    List<String> command = request.script().command();
+    var uncommitted = new UncommittedChanges(Secrets.hiding(command, Map.of()), messages);
+    // Neither needs the cluster, so they overlap with the search for it.
+    Executor meanwhile = DaemonThreads.perTask("script-preparation");
+    var changes = CompletableFuture.supplyAsync(() -> uncommitted.in(FOLDER), meanwhile);
+    var outputs = new ScriptEcho(context.terminal().console(), messages);
+    var echo = CompletableFuture.supplyAsync(() -> outputs.open(json), meanwhile);
     try {
       var _ = context.ensureUp(true);
     } catch (TrainyardException e) {
@@ -43,10 +53,9 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
         throw e;
       }
     }
-    ScriptLaunch launch =
-        new ScriptLaunch(
-            request.script().command(), Path.of("").toAbsolutePath(), withHooks(variables), new ScriptEcho(context.terminal().console(), messages).open(json));
-    return track(ScriptRun.begin(context::client, request, messages), launch);
+    ScriptLaunch launch = new ScriptLaunch(command, FOLDER, withHooks(variables), echo.join());
+    byte[] diff = changes.join().orElse(null);
+    return track(ScriptRun.begin(context::client, request, messages), launch, diff);
   }
 
   private Map<String, String> withHooks(Map<String, String> variables) throws IOException {
@@ -57,15 +66,15 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     return hooked;
   }
 
-  private int track(ScriptRun run, ScriptLaunch launch) throws IOException, InterruptedException {
+  private int track(ScriptRun run, ScriptLaunch launch, byte @Nullable [] diff) throws IOException, InterruptedException {
     Path spools = spools();
     Path spool = spools.resolve(UUID.randomUUID().toString());
     try (ScriptHost host = ScriptHost.open(spool, run);
         Interruption interruption = new Interruption(host)) {
       run.saveIn(spool);
-      new UncommittedChanges(Secrets.hiding(launch.command(), Map.of()), messages)
-          .in(launch.folder())
-          .ifPresent(diff -> host.keepChanges(new ByteArrayInputStream(diff)));
+      if (diff != null) {
+        host.keepChanges(new ByteArrayInputStream(diff));
+      }
       Thread earlier = DaemonThreads.unstarted("earlier-runs", () -> deliverEarlier(spools, spool));
       earlier.start();
       ScriptEnd end = interruption.after(host.run(launch));
