@@ -60,13 +60,16 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
 
   private Map<String, String> withHooks(Map<String, String> variables) throws IOException {
     Console console = context.terminal().console();
-    BundledClient client = BundledClient.cachedIn(console.ownHome().folder().resolve("cache", "python"));
+    BundledClient client =
+        BundledClient.cachedIn(console.ownHome().folder().resolve("cache", "python"));
     Map<String, String> hooked = new HashMap<>(variables);
-    hooked.put("PYTHONPATH", client.pythonPath(console.environment().getOrDefault("PYTHONPATH", "")));
+    hooked.put(
+        "PYTHONPATH", client.pythonPath(console.environment().getOrDefault("PYTHONPATH", "")));
     return hooked;
   }
 
-  private int track(ScriptRun run, ScriptLaunch launch, byte @Nullable [] diff) throws IOException, InterruptedException {
+  private int track(ScriptRun run, ScriptLaunch launch, byte @Nullable [] diff)
+      throws IOException, InterruptedException {
     Path spools = spools();
     Path spool = spools.resolve(UUID.randomUUID().toString());
     try (ScriptHost host = ScriptHost.open(spool, run);

@@ -46,13 +46,17 @@ final class QueueOptions {
   }
 
   /** Checks both folders before it starts the cluster or sends anything. */
-  ScriptJob send(Path folder, List<String> command, Map<String, String> further, QueuedScript output) throws IOException {
+  ScriptJob send(
+      Path folder, List<String> command, Map<String, String> further, QueuedScript output)
+      throws IOException {
     Path given = data == null ? null : folder.resolve(data).normalize();
     Map<String, String> environment = output.context().terminal().console().environment();
     Map<String, String> variables = new HashMap<>(variables(env, environment));
     variables.putAll(further);
     SentFolder script = new SentFolder(folder, SentFolder.Rules.ofScript(environment, given));
-    new UncommittedChanges(Secrets.hiding(command, variables), output.messages()).in(folder).ifPresent(script::addChanges);
+    new UncommittedChanges(Secrets.hiding(command, variables), output.messages())
+        .in(folder)
+        .ifPresent(script::addChanges);
     if (given == null) {
       return new ScriptJob(upload(script, "the folder", output), null, gpus, null, null, variables);
     }

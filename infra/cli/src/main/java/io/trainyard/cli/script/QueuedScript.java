@@ -76,8 +76,7 @@ public record QueuedScript(
     if (!files.isEmpty()) {
       // A folder of their own, so that another computer can replace none of the user's files.
       Path folder = Path.of(SentFolder.RESULTS, run.runId());
-      List<ScriptFile> saved =
-          FilesCommand.save(context, run.runId(), files, folder, !json);
+      List<ScriptFile> saved = FilesCommand.save(context, run.runId(), files, folder, !json);
       results = folder.toString();
       messages.say(
           "Saved in "

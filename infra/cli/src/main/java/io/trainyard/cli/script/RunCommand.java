@@ -65,7 +65,8 @@ public final class RunCommand extends ClusterCommand {
     }
     QueuedScript queued = QueuedScript.of(context, json, queue.detach);
     return queued.run(() -> {
-      ScriptRequest request = request(queue.send(Path.of("").toRealPath(), command, variables, queued));
+      ScriptRequest request =
+          request(queue.send(Path.of("").toRealPath(), command, variables, queued));
       return context.client().scripts().begin(request, UUID.randomUUID().toString());
     });
   }

@@ -75,7 +75,9 @@ record UncommittedChanges(UnaryOperator<String> known, ScriptMessages messages) 
     for (String file : FILE.split(cut ? text.substring(0, text.lastIndexOf('\n') + 1) : text)) {
       String header = file.lines().findFirst().orElse("");
       if (isKey(header)) {
-        kept.append("# Left out, as keys: ").append(header.substring("diff --git ".length())).append('\n');
+        kept.append("# Left out, as keys: ")
+            .append(header.substring("diff --git ".length()))
+            .append('\n');
       } else {
         HUNK.splitAsStream(file).forEach(part -> kept.append(masked(part, known)));
       }

@@ -62,7 +62,8 @@ class UncommittedChangesTest {
 
   @Test
   void filesWithKeysAreLeftOutAlsoAfterARename() throws IOException {
-    List<String> keys = List.of(".env", "a b/prod.pem", ".aws/config", "api_key.txt", "secrets.yml");
+    List<String> keys =
+        List.of(".env", "a b/prod.pem", ".aws/config", "api_key.txt", "secrets.yml");
     write("old.key", "private 1\nprivate 2\nprivate 3\n");
     commit();
     git("mv old.key notes");
@@ -77,7 +78,8 @@ class UncommittedChangesTest {
 
   @Test
   void secretsAreMaskedInOldNewAndUnchangedLinesAndInTheHeadingOfAHunk() throws IOException {
-    String file = "API_KEY = 'first'\n" + "  pass\n".repeat(5) + " pwd = 'near'\n token = '%s'\n%s\n";
+    String file =
+        "API_KEY = 'first'\n" + "  pass\n".repeat(5) + " pwd = 'near'\n token = '%s'\n%s\n";
     write("train.py", file.formatted("before", ""));
     commit();
     write("train.py", file.formatted("after", " use('of-the-command')"));
@@ -104,16 +106,22 @@ class UncommittedChangesTest {
   void anyContentOfAFileKeepsItsLines() {
     Random random = new Random(1);
     List<String> parts =
-        List.of("token", " = ", "\"\"\"", "\\", "\r", "$1", "@@ ", "diff --git ", "\u2028", " ", "ä");
+        List.of(
+            "token", " = ", "\"\"\"", "\\", "\r", "$1", "@@ ", "diff --git ", "\u2028", " ", "ä");
     for (int i = 0; i < 500; i++) {
       StringBuilder diff = new StringBuilder("diff --git a/a b/a\n@@ -1 +1 @@\n");
       for (int line = 0; line < 4; line++) {
         diff.append("+- ".charAt(random.nextInt(3)));
-        diff.append(random.ints(random.nextInt(6), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining()));
+        diff.append(
+            random
+                .ints(random.nextInt(6), 0, parts.size())
+                .mapToObj(parts::get)
+                .collect(Collectors.joining()));
         diff.append('\n');
       }
 
-      String kept = UncommittedChanges.of(diff.toString().getBytes(UTF_8), UnaryOperator.identity());
+      String kept =
+          UncommittedChanges.of(diff.toString().getBytes(UTF_8), UnaryOperator.identity());
 
       assertThat(kept.chars().filter(it -> it == '\n')).as(diff.toString()).hasSize(6);
     }

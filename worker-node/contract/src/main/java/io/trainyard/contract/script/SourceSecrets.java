@@ -20,13 +20,16 @@ public final class SourceSecrets {
 
   /** What leads from a name to its value, as in {@code ["NAME"] = } or {@code "NAME", }. */
   private static final Pattern ASSIGNMENT =
-      Pattern.compile("[\"'\\\\\\] \\t]*+(?:[:?+]?=>?|[:(>])[ \\t]*|\\\\?[\"'][ \\t]*,[ \\t]*|[ \\t]+(?=[\"'])");
+      Pattern.compile(
+          "[\"'\\\\\\] \\t]*+(?:[:?+]?=>?|[:(>])[ \\t]*|\\\\?[\"'][ \\t]*,[ \\t]*|[ \\t]+(?=[\"'])");
 
   /** An option, or a variable of a Dockerfile. */
   private static final Pattern SPACED_NAME = Pattern.compile("-.*|[A-Z\\d_]+|password");
 
   /** Calls, curl's option and the addresses of webhooks, which do not name their secret. */
-  private static final Pattern LOGIN = Pattern.compile("(?i)(login|auth|authenticate)\\((?=.*[\"'])| (-u|--user) (?=\\S+:)|hooks\\.slack\\.com/|/webhookb?[s2]/");
+  private static final Pattern LOGIN =
+      Pattern.compile(
+          "(?i)(login|auth|authenticate)\\((?=.*[\"'])| (-u|--user) (?=\\S+:)|hooks\\.slack\\.com/|/webhookb?[s2]/");
 
   private static final Pattern WORD = Pattern.compile("[\\w+/-]{16,}+");
   private static final Pattern KNOWN_WORD =
@@ -61,7 +64,9 @@ public final class SourceSecrets {
       return Secrets.MASK;
     }
     String masked = withoutForms(withoutNamedValue(line, depth));
-    inKey = line.contains("PRIVATE KEY") || (text.length() >= 60 && !masked.equals(line) && BASE64.matcher(text).matches());
+    inKey =
+        line.contains("PRIVATE KEY")
+            || (text.length() >= 60 && !masked.equals(line) && BASE64.matcher(text).matches());
     return masked;
   }
 
@@ -100,7 +105,8 @@ public final class SourceSecrets {
         Matcher assignment = ASSIGNMENT.matcher(line).region(name.end(), line.length());
         if (assignment.lookingAt()) {
           return assignment.end();
-        } else if (SPACED_NAME.matcher(name.group()).matches() && line.startsWith(" ", name.end())) {
+        } else if (SPACED_NAME.matcher(name.group()).matches()
+            && line.startsWith(" ", name.end())) {
           return name.end() + 1;
         }
       }
@@ -128,7 +134,10 @@ public final class SourceSecrets {
       changes += both && Character.getType(before) != Character.getType(next) ? 1 : 0;
     }
     long capitals = word.chars().filter(Character::isUpperCase).count();
-    boolean mixed = word.length() >= 32 && capitals > word.length() / 4 && changes > word.length() / 5;
-    return (mixed && !word.matches(".*[_-].*")) || (word.length() >= 20 && changes > 0.34 * word.length()) || KNOWN_WORD.matcher(word).find();
+    boolean mixed =
+        word.length() >= 32 && capitals > word.length() / 4 && changes > word.length() / 5;
+    return (mixed && !word.matches(".*[_-].*"))
+        || (word.length() >= 20 && changes > 0.34 * word.length())
+        || KNOWN_WORD.matcher(word).find();
   }
 }

@@ -47,7 +47,8 @@ class OutputLinesTest {
 
   @Test
   void linksTitlesAndModesLeaveOnlyTheirText() {
-    print("\033]0;Größe\007\033[?25l\033(B\033=a \033]8;;file:///x\033\\link\033]8;;\033\\\n\033[?25h");
+    print(
+        "\033]0;Größe\007\033[?25l\033(B\033=a \033]8;;file:///x\033\\link\033]8;;\033\\\n\033[?25h");
     lines.finish();
 
     assertThat(log).containsExactly("a link");

@@ -51,7 +51,11 @@ class ScriptHostTest {
       ScriptEnd end =
           host.run(
               new ScriptLaunch(
-                  List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(err, null))));
+                  List.of("sh", "-c", script),
+                  folder,
+                  Map.of(),
+                  new ScriptLaunch.Echo(
+                      new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(err, null))));
       assertThat(host.finish(end, PATIENCE)).isTrue();
     }
 
@@ -99,7 +103,9 @@ class ScriptHostTest {
                   command,
                   folder,
                   Map.of(),
-                  new ScriptLaunch.Echo(new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(OutputStream.nullOutputStream(), null))));
+                  new ScriptLaunch.Echo(
+                      new ScriptLaunch.Outlet(out, null),
+                      new ScriptLaunch.Outlet(OutputStream.nullOutputStream(), null))));
 
       assertThat(end.state()).isEqualTo(RunState.CANCELLED);
       assertEnded(pid.join());
@@ -140,7 +146,11 @@ class ScriptHostTest {
       var _ =
           host.run(
               new ScriptLaunch(
-                  List.of("sh", "-c", script), folder, Map.of(), new ScriptLaunch.Echo(new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(out, null))));
+                  List.of("sh", "-c", script),
+                  folder,
+                  Map.of(),
+                  new ScriptLaunch.Echo(
+                      new ScriptLaunch.Outlet(out, null), new ScriptLaunch.Outlet(out, null))));
     }
 
     assertThat(folder.resolve("saved")).hasContent("alive");

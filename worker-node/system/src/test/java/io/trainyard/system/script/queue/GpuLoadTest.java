@@ -44,7 +44,8 @@ class GpuLoadTest {
   @Test
   void anyAnswerGivesOnlyNumbersOfTheScriptsGpu() {
     Random random = new Random(1);
-    List<String> parts = List.of("0", "0, ", "1, ", "99999999999", "[N/A]", "-", ",", "\r\n", "NaN");
+    List<String> parts =
+        List.of("0", "0, ", "1, ", "99999999999", "[N/A]", "-", ",", "\r\n", "NaN");
     for (int i = 0; i < 2_000; i++) {
       String csv =
           random.ints(8, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
