@@ -165,6 +165,9 @@ public final class RehearseStartupCommand implements Callable<Integer> {
   private static void useCluster(CommandLine commands) {
     commands.execute("runs");
     commands.execute("dataset", "list");
+    // Java is the one program that every computer has here, and this option makes it end at once.
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    commands.execute("run", "--", java, "--validate-modules");
   }
 
   /**
