@@ -140,7 +140,7 @@ def _saved(node: Any, name: str) -> Tensor | None:
     """Unpacking a tensor of a checkpoint would run the layers again."""
     raw = getattr(node, f"_raw_saved_{name}", None)
     tensor = None if getattr(raw, "unpack_hook", True) else getattr(node, f"_saved_{name}")
-    return tensor.detach() if type(tensor) is Tensor else None
+    return tensor.detach() if tensor is not None and type(tensor) is Tensor else None
 
 
 def _shape(node: Any, number: int = 0) -> tuple[int, ...]:
