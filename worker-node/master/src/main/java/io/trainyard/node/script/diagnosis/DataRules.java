@@ -66,8 +66,7 @@ record DataRules(ScriptEvidence evidence) {
             .orElse(null);
     return Optional.of(sorted.getLast())
         .filter(any -> changes || onlyOne)
-        .map(it ->
-            it.found(FindingCode.SCRIPT_DATA_SORTED, place, sorted.size(), batches.size()));
+        .map(it -> it.found(FindingCode.SCRIPT_DATA_SORTED, place, sorted.size(), batches.size()));
   }
 
   Optional<Finding> validationScale() {
@@ -135,8 +134,7 @@ record DataRules(ScriptEvidence evidence) {
 
   /** Leaves out what generators sample, agents play and teachers answer. */
   private List<Clue<Validation>> validations() {
-    boolean supervised =
-evidence.any(it -> it.loss() != null && it.loss().kind() != null);
+    boolean supervised = evidence.any(it -> it.loss() != null && it.loss().kind() != null);
     if (evidence.hasMovingTargets()) {
       return List.of();
     }

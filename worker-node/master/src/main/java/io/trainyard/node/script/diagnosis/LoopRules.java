@@ -86,10 +86,7 @@ record LoopRules(ScriptEvidence evidence) {
               case "softmax cross_entropy" -> 0;
               case "sigmoid cross_entropy" -> 1;
               case "sigmoid binary_cross_entropy" -> 2;
-              default ->
-                  Objects.equals(output.logProbabilities(), false)
-                      ? 3
-                      : -1;
+              default -> Objects.equals(output.logProbabilities(), false) ? 3 : -1;
             })
         .filter(kind -> kind >= 0);
   }

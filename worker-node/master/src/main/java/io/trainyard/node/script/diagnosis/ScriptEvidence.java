@@ -75,7 +75,9 @@ public record ScriptEvidence(
   }
 
   boolean any(Predicate<ScriptClues> shows) {
-    return measurements.stream().flatMap(it -> Stream.ofNullable(it.step().clues())).anyMatch(shows);
+    return measurements.stream()
+        .flatMap(it -> Stream.ofNullable(it.step().clues()))
+        .anyMatch(shows);
   }
 
   /** The loss of an agent or of a GAN need not fall, and their passes are no validations. */

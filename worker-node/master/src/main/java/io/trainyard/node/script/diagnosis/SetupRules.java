@@ -38,7 +38,8 @@ record SetupRules(ScriptEvidence evidence, LossLevel level) {
   Optional<Finding> misfitLoss() {
     return loss(it -> it.broadcast() > 1)
         .map(it ->
-            it.found(FindingCode.SCRIPT_LOSS_BROADCASTS, it.value().place(), it.value().broadcast()))
+            it.found(
+                FindingCode.SCRIPT_LOSS_BROADCASTS, it.value().place(), it.value().broadcast()))
         .or(() ->
             loss(Loss::rectified)
                 .map(it -> it.found(FindingCode.SCRIPT_RELU_ON_LOGITS, it.value().place())))
@@ -127,7 +128,8 @@ record SetupRules(ScriptEvidence evidence, LossLevel level) {
                     && Double.isFinite(it.rate() + it.size())
                     && it.rate() >= (it.coupled() ? STRONG_DECAY : STRONG_DECOUPLED_DECAY));
     boolean outweighs =
-        evidence.clues(ScriptClues::decay).stream().anyMatch(it -> it.value().share() >= OUTWEIGHING);
+        evidence.clues(ScriptClues::decay).stream()
+            .anyMatch(it -> it.value().share() >= OUTWEIGHING);
     return shrunk
         .filter(it -> outweighs && !(level.share() < LEARNED))
         .map(it ->

@@ -51,21 +51,22 @@ class QuietMistakesTest {
 
   private static Script script(Consumer<Clues> change) {
     Script script = new Script();
-    script.clues = step -> {
-      Clues it = new Clues();
-      it.step = (int) step;
-      change.accept(it);
-      return new ScriptClues(
-          it.loss,
-          it.validation,
-          it.schedule,
-          it.decay,
-          it.unlisted,
-          it.equalUnits,
-          it.continued,
-          it.environment,
-          it.severalOptimizers);
-    };
+    script.clues =
+        step -> {
+          Clues it = new Clues();
+          it.step = (int) step;
+          change.accept(it);
+          return new ScriptClues(
+              it.loss,
+              it.validation,
+              it.schedule,
+              it.decay,
+              it.unlisted,
+              it.equalUnits,
+              it.continued,
+              it.environment,
+              it.severalOptimizers);
+        };
     return script;
   }
 
@@ -121,11 +122,12 @@ class QuietMistakesTest {
     assertThat(text(script(it -> it.validation = dropping(true, 0, false)))).contains("F.dropout");
     script(it -> it.validation = dropping(true, 0, true)).gets(SCRIPT_VALIDATION_MODE);
     script(it -> it.validation = dropping(false, 0, true)).gets();
-    script(it -> {
-          it.validation = dropping(true, 99, true);
-          it.loss = loss("binary", null);
-          it.severalOptimizers = true;
-        })
+    script(
+            it -> {
+              it.validation = dropping(true, 99, true);
+              it.loss = loss("binary", null);
+              it.severalOptimizers = true;
+            })
         .gets();
   }
 
@@ -196,9 +198,7 @@ class QuietMistakesTest {
     Consumer<Script> grows = it -> it.loss = step -> 1.0 + step;
     script(it -> it.loss = loss("regression", null)).with(grows).gets(SCRIPT_LOSS_EXPLODES);
     script(it -> it.environment = true).with(grows).gets();
-    script(it -> it.loss = loss("values", null))
-        .with(grows)
-        .gets();
+    script(it -> it.loss = loss("values", null)).with(grows).gets();
   }
 
   @Test

@@ -100,7 +100,13 @@ final class Script {
   private RunSeries.Curve curve(String name, LongToDoubleFunction value, int every) {
     List<Long> at = LongStream.rangeClosed(0, steps / every).mapToObj(i -> i * every).toList();
     List<Double> values = at.stream().map(value::applyAsDouble).toList();
-    return new RunSeries.Curve(name, at.stream().map(it -> it + firstStep).toList(), values, values, at.size(), value.applyAsDouble(steps));
+    return new RunSeries.Curve(
+        name,
+        at.stream().map(it -> it + firstStep).toList(),
+        values,
+        values,
+        at.size(),
+        value.applyAsDouble(steps));
   }
 
   private Measurement measurement(long at) {
@@ -121,7 +127,17 @@ final class Script {
         new NetworkSample(at, layers),
         rate.applyAsDouble(at),
         new ScriptStep(
-            optimizer, stepped, 1, backward, fresh, lost, evaluating, idle, batch, output, clues.apply(at)));
+            optimizer,
+            stepped,
+            1,
+            backward,
+            fresh,
+            lost,
+            evaluating,
+            idle,
+            batch,
+            output,
+            clues.apply(at)));
   }
 
   void gets(FindingCode... codes) {
