@@ -9,16 +9,18 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.transfer.ImportAnswer;
 import io.trainyard.contract.transfer.ImportAnswer.ImportedDataset;
 import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
+import io.trainyard.system.script.events.EventRuns;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard import}: imports a file that {@code trainyard export} has written. */
+/** {@code trainyard import}: imports an export, or TensorBoard's event files. */
 @Command(name = "import", mixinStandardHelpOptions = true)
 public final class ImportCommand extends ClusterCommand {
-  @Parameters(paramLabel = "FILE", descriptionKey = "file")
+  @Parameters(paramLabel = "PATH", descriptionKey = "file")
   private Path file = Path.of("");
 
   public ImportCommand(CommandContext context) {
@@ -26,7 +28,11 @@ public final class ImportCommand extends ClusterCommand {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
+    if (Files.isDirectory(file) || (Files.exists(file) && EventRuns.isEventFile(file))) {
+      new EventFolderImport(context, file, json).run();
+      return ExitCode.OK;
+    }
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new UsageException("The file \"" + file + "\" does not exist or cannot be read.");
     }
@@ -64,7 +70,7 @@ public final class ImportCommand extends ClusterCommand {
     return "Run " + run.runId() + known + " " + done(run.status()) + elsewhere + labels + ".";
   }
 
-  private static String done(String status) {
+  static String done(String status) {
     return status.equals(ImportAnswer.PRESENT) ? "was there already" : "was imported";
   }
 }

@@ -44,6 +44,10 @@ final class BatchCutter {
   private static final int POINT_BYTES = 48;
 
   private static final int VALUE_BYTES = 24;
+  /** Takes the finished batches. */
+  interface Output {
+    void add(ScriptBatch batch) throws IOException;
+  }
 
   private record Line(String text, boolean error) {}
 
@@ -54,7 +58,7 @@ final class BatchCutter {
   private final Map<String, String> config = new HashMap<>();
   private final Deque<Line> flood = new ArrayDeque<>();
   private final Deque<ScriptBatch> unwritten = new ArrayDeque<>();
-  private final Spool spool;
+  private final Output out;
   private final String secret;
   private final Consumer<String> notices;
   private Metric.@Nullable WorkerLoad load;
@@ -68,8 +72,8 @@ final class BatchCutter {
   private long characters;
   private long leftOut;
 
-  BatchCutter(Spool spool, String secret, Consumer<String> notices) {
-    this.spool = spool;
+  BatchCutter(Output out, String secret, Consumer<String> notices) {
+    this.out = out;
     this.secret = secret;
     this.notices = notices;
   }
@@ -272,7 +276,7 @@ final class BatchCutter {
   private void write(int mayWait) {
     try {
       for (; !unwritten.isEmpty(); unwritten.removeFirst()) {
-        spool.add(unwritten.getFirst());
+        out.add(unwritten.getFirst());
       }
     } catch (IOException e) {
       if (unwritten.size() > mayWait) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * What a run has not delivered yet, in a locked folder: 7.batch, 8.file with the name and place of
  * a file, "labels" and "end". Each appears whole. Thread-safe.
  */
-final class Spool {
+final class Spool implements BatchCutter.Output {
   private static final long REPORT_BYTES = 950_000;
 
   record KeptFile(long number, String name, String path) {}
@@ -75,7 +75,8 @@ final class Spool {
         + Objects.requireNonNullElse(why, cause.getClass().getSimpleName());
   }
 
-  void add(ScriptBatch batch) throws IOException {
+  @Override
+  public void add(ScriptBatch batch) throws IOException {
     write(batch.sequence() + ".batch", batch);
     batches.add(batch.sequence());
   }

@@ -1,0 +1,182 @@
+package io.trainyard.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.cli.terminal.ShutdownHook;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptBatch;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.transfer.ImportAnswer;
+import io.trainyard.system.file.Digests;
+import io.trainyard.system.script.EventBatches;
+import io.trainyard.system.script.events.EventRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+
+/**
+ * Imports one training from its event files, as the run of a script. The run's id follows from the
+ * files, and so do its batches, so a repeated import finds the run or completes it. An ended run
+ * cannot change: if its files have grown, a new run takes its place, and it is archived.
+ */
+final class EventImport {
+  /** The file in which a run keeps the checksums of its event files. */
+  private static final String LISTING = "trainyard/event-files.txt";
+
+  private static final Duration THROTTLED_PAUSE = Duration.ofMillis(200);
+
+  /**
+   * What has become of a training.
+   *
+   * @param status {@value ImportAnswer#IMPORTED} or {@value ImportAnswer#PRESENT}
+   * @param archived the runs of earlier imports that had only a part of it
+   */
+  record Result(
+      String status,
+      String runId,
+      String name,
+      String folder,
+      List<String> archived,
+      List<String> notices) {}
+
+  private final TrainyardClient client;
+  private final EventRun events;
+  private final String name;
+  private final List<String> command;
+  private final List<String> replaced = new ArrayList<>();
+  private final Set<String> notices = new LinkedHashSet<>();
+  private long stored;
+
+  EventImport(TrainyardClient client, EventRun events, String name) {
+    this.client = client;
+    this.events = events;
+    this.name = name;
+    this.command = List.of("trainyard", "import", Words.safe(events.folder().toString()));
+  }
+
+  Result run(LongConsumer progress) throws IOException {
+    RunView run = findOrBegin();
+    boolean present = run.state() == RunState.SUCCEEDED;
+    if (present) {
+      progress.accept(events.bytes());
+    } else {
+      send(run.runId(), progress);
+    }
+    List<String> archived = present ? List.of() : replaced;
+    archived.forEach(id -> client.runs().annotate(id, AnnotateRequest.archived(true)));
+    return new Result(
+        present ? ImportAnswer.PRESENT : ImportAnswer.IMPORTED,
+        run.runId(),
+        Objects.requireNonNullElse(run.name(), name),
+        events.folder().toString(),
+        archived,
+        List.copyOf(notices));
+  }
+
+  private RunView findOrBegin() {
+    String listing = sha256(events.listing());
+    for (int generation = 0; ; generation++) {
+      RunView run = begin(sha256(events.identity() + " " + generation)).orElse(null);
+      if (run == null) {
+        continue;
+      }
+      ScriptView script = Objects.requireNonNull(run.script());
+      List<String> listings = script.files().stream().map(ScriptFile::id).toList();
+      boolean open = !run.state().isTerminal();
+      if ((open && listings.isEmpty())
+          || (listings.contains(listing) && (open || run.state() == RunState.SUCCEEDED))) {
+        return run;
+      }
+      // From another folder, it is a copy that was trained on in its own way.
+      if (script.spec().command().equals(command) && !run.archived()) {
+        if (open) {
+          end(run.runId(), RunState.CANCELLED);
+        }
+        replaced.add(run.runId());
+      }
+    }
+  }
+
+  /** Returns empty if the run of this key was removed. */
+  private Optional<RunView> begin(String key) {
+    var request = new ScriptRequest(new ScriptSpec(command, null, null, null), name, null);
+    try {
+      return Optional.of(client.scripts().begin(request, key));
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.IDEMPOTENCY_CONFLICT) {
+        throw e;
+      }
+      return Optional.ofNullable(e.problem().runId()).map(client.runs()::find);
+    }
+  }
+
+  private void send(String runId, LongConsumer progress) throws IOException {
+    ShutdownHook interruption = new ShutdownHook("import", () -> end(runId, RunState.CANCELLED));
+    interruption.install();
+    try {
+      storeListing(runId);
+      EventBatches.cut(events, batch -> send(runId, batch), notices::add, progress);
+      end(runId, RunState.SUCCEEDED);
+    } finally {
+      interruption.close();
+    }
+  }
+
+  private void storeListing(String runId) throws IOException {
+    Path file = Files.createTempFile("trainyard-", ".txt");
+    try {
+      Files.writeString(file, events.listing());
+      var _ = client.scripts().storeFile(runId, LISTING, file, (done, total) -> {});
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  private void send(String runId, ScriptBatch batch) {
+    while (stored < batch.sequence()) {
+      ScriptReceipt receipt = client.scripts().report(runId, new ScriptReport(List.of(batch), null));
+      if (receipt.state().isTerminal()) {
+        throw new TrainyardException(
+            ErrorCode.ILLEGAL_TRANSITION,
+            "Run %s (%s) was ended during its import. Import it again to get all of it."
+                .formatted(runId, name));
+      }
+      stored = receipt.sequence();
+      if (stored < batch.sequence()) {
+        LockSupport.parkNanos(THROTTLED_PAUSE.toNanos());
+      } else {
+        notices.addAll(receipt.notices());
+      }
+    }
+  }
+
+  private void end(String runId, RunState state) {
+    var _ = client.scripts().end(runId, new ScriptEnd(state, null, null));
+  }
+
+  private static String sha256(String text) {
+    return HexFormat.of().formatHex(Digests.sha256().digest(text.getBytes(UTF_8)));
+  }
+}
