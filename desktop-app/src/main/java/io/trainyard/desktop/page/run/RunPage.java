@@ -300,6 +300,7 @@ public final class RunPage extends Page {
     }
     network.refresh();
     log.refresh();
+    views.refresh(run);
     if (run.script() == null) {
       refreshTraining(run);
     } else {

@@ -8,6 +8,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.page.run.media.MediaView;
 import io.trainyard.desktop.page.run.network.FindingBanner;
 import io.trainyard.desktop.page.run.network.NetworkView;
 import io.trainyard.desktop.page.run.network.NetworkViewModel;
@@ -36,7 +37,7 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * The tabs of a run's page: its training, its network and its log, and once it has succeeded, its
- * result and its model. A script has its files instead. Tabs keep their places, and only the user
+ * result and its model. A script has its files and media instead. Tabs keep their places, and only the user
  * changes the selected one.
  */
 final class RunViews extends VBox implements AutoCloseable {
@@ -56,6 +57,7 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton useTab;
   private final ScriptFilesView kept;
   private final ToggleButton filesTab;
+  private final MediaView media;
   private final Button showResult;
 
   RunViews(PageContext context, Node training, Node log, RunFiles files, NetworkViewModel layers) {
@@ -73,6 +75,9 @@ final class RunViews extends VBox implements AutoCloseable {
     add("run-log", texts.get("run.view.log"), log);
     kept = new ScriptFilesView(texts, files);
     filesTab = add("run-files", texts.get("script.files"), kept);
+    media = new MediaView(context);
+    ToggleButton mediaTab = add("run-media", texts.get("script.media"), media);
+    Nodes.showWhile(mediaTab, media.hasMedia());
     use = new ModelUseView(context, files.saveDialog(), files::saveReport);
     useTab = add("run-use", texts.get("run.view.use"), use);
     tryTab.setGraphic(new FontIcon(Material2MZ.PLAY_ARROW));
@@ -150,6 +155,11 @@ final class RunViews extends VBox implements AutoCloseable {
     tryPane.focusInput();
   }
 
+  /** Call it four times a second. */
+  void refresh(RunView run) {
+    media.refresh(run);
+  }
+
   /** Selects the result, if there is one. */
   void openResult() {
     if (!resultTab.isDisable()) {
@@ -163,6 +173,9 @@ final class RunViews extends VBox implements AutoCloseable {
 
   /** A run that has succeeded opens with its result; others with their training. */
   void show(@Nullable RunView before, @Nullable RunView now) {
+    if (now == null) {
+      media.refresh(null);
+    }
     boolean done = now != null && now.result() != null;
     Optional<RunView> ended = Optional.ofNullable(now).filter(any -> done);
     changes.open(ended.map(RunView::datasetId).orElse(""), ended.map(RunView::runId));

@@ -43,7 +43,7 @@ final class ScriptTrainingView extends VBox implements AutoCloseable {
             Material2OutlinedMZ.SHOW_CHART,
             texts.get("script.noMetrics"),
             texts.get("script.noMetrics.hint"),
-            new CodeLine(texts, "run.log({\"loss\": loss}, step=step)"));
+            new CodeLine(texts, "trainyard run -- python train.py"));
     this.loading =
         new EmptyStatePanel(Material2OutlinedMZ.SHOW_CHART, texts.get("script.loading"), "");
     getStyleClass().add("run-column");

@@ -108,7 +108,7 @@ class ScriptPageTest {
   @Test
   void theTabNetworkShowsHowToGetLayers() throws Exception {
     assertThat(onPage(SampleScripts.run("s", RunState.SUCCEEDED), "#run-network", page -> {}))
-        .contains("run.watch(model, optimizer)");
+        .contains("trainyard run -- python train.py");
   }
 
   @Test

@@ -80,7 +80,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
             Material2AL.LAYERS,
             texts.get("script.unwatched"),
             texts.get("script.unwatched.hint"),
-            new CodeLine(texts, "run.watch(model, optimizer)"));
+            new CodeLine(texts, "trainyard run -- python train.py"));
     Node table = table();
     Node pictures = Nodes.scrolling(filters);
     parts.add(texts.get("network.layers"), () -> card.body(table)).setSelected(true);
