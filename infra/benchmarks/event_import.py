@@ -30,7 +30,9 @@ def write(folder: Path, steps: int) -> None:
     folder.mkdir()
     with (folder / f"events.out.tfevents.{int(time.time())}.benchmark").open("wb") as file:
         records: Any = RecordWriter(file)
-        records.write(Event(wall_time=time.time(), file_version="brain.Event:2").SerializeToString())
+        records.write(
+            Event(wall_time=time.time(), file_version="brain.Event:2").SerializeToString()
+        )
         for step in range(steps):
             for tag in TAGS:
                 event = Event(wall_time=time.time(), step=step)

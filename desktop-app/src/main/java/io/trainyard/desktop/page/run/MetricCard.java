@@ -38,7 +38,7 @@ final class MetricCard implements AutoCloseable {
 
   MetricCard(ChartFactory factory) {
     this.words = new ScriptTexts(factory.context().texts());
-    this.chart = factory.chart(config(""));
+    this.chart = factory.chart(config("", /* automatic= */ false));
     ChartLegend names = new ChartLegend(factory.context().activeTheme());
     for (int colour = 0; colour <= MetricGroup.MAX_CURVES; colour++) {
       Label label = names.add("", colour);
@@ -54,9 +54,9 @@ final class MetricCard implements AutoCloseable {
     chart.setPrefHeight(0);
   }
 
-  private LiveChart.Config config(String quantity) {
+  private LiveChart.Config config(String quantity, boolean automatic) {
     ValueAxisRange range =
-        quantity.equals("loss") ? ValueAxisRange.FROM_ZERO : ValueAxisRange.FITTING;
+        automatic || quantity.equals("loss") ? ValueAxisRange.FROM_ZERO : ValueAxisRange.FITTING;
     return new LiveChart.Config(quantity, "", "", range, words::value, /* hasLogarithm= */ true);
   }
 
@@ -81,7 +81,7 @@ final class MetricCard implements AutoCloseable {
         series.put(
             name, new ChartSeries(name, next.colour(name), points, /* smoothed= */ false, origin));
       }
-      chart.configure(config(next.quantity()));
+      chart.configure(config(next.quantity(), next.isAutomatic()));
     }
     chart.setSeries(List.copyOf(series.values()));
   }

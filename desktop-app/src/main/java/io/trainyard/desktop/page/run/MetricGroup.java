@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 record MetricGroup(String quantity, List<String> names) {
   static final int MAX_CURVES = 4;
 
-  /** The loss comes first, then what is validated, then the rest in the order of logging. */
+  /**
+   * The loss comes first, then what is validated, then the rest in the order of logging, with the
+   * script's own before what Trainyard has measured.
+   */
   static List<MetricGroup> of(List<String> names, @Nullable String loss) {
     return names.stream()
         .collect(
@@ -28,7 +31,8 @@ record MetricGroup(String quantity, List<String> names) {
         .flatMap(same -> split(same.getKey(), same.getValue()))
         .sorted(
             Comparator.comparing((MetricGroup group) -> loss == null || !group.names.contains(loss))
-                .thenComparing(group -> group.names.stream().noneMatch(LoggedNames::isHeldOut)))
+                .thenComparing(group -> group.names.stream().noneMatch(LoggedNames::isHeldOut))
+                .thenComparing(MetricGroup::isAutomatic))
         .toList();
   }
 
@@ -39,6 +43,11 @@ record MetricGroup(String quantity, List<String> names) {
         .mapToObj(from ->
             new MetricGroup(
                 quantity, sorted.subList(from, Math.min(sorted.size(), from + MAX_CURVES))));
+  }
+
+  /** These count optimizer steps, so they share no chart with a script's, which may be epochs. */
+  boolean isAutomatic() {
+    return names.getFirst().startsWith("auto/");
   }
 
   boolean matches(String typed) {

@@ -37,8 +37,8 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * The tabs of a run's page: its training, its network and its log, and once it has succeeded, its
- * result and its model. A script has its files and media instead. Tabs keep their places, and only the user
- * changes the selected one.
+ * result and its model. A script has its files and media instead. Tabs keep their places, and only
+ * the user changes the selected one.
  */
 final class RunViews extends VBox implements AutoCloseable {
   private final CardTabs tabs = new CardTabs();

@@ -11,6 +11,13 @@ import org.junit.jupiter.api.Test;
 class MetricGroupTest {
 
   @Test
+  void aScriptsOwnMetricsComeBeforeTheAutomaticOnes() {
+    assertThat(MetricGroup.of(List.of("auto/lr", "auto/loss", "reward"), "auto/loss"))
+        .flatMap(MetricGroup::names)
+        .containsExactly("auto/loss", "reward", "auto/lr");
+  }
+
+  @Test
   void trainingAndValidationShareAChartAndTheLossComesFirst() {
     List<String> names =
         List.of(

@@ -85,7 +85,9 @@ final class EventImport {
       send(run.runId(), progress);
     }
     List<String> archived = present ? List.of() : replaced;
-    archived.forEach(id -> client.runs().annotate(id, AnnotateRequest.archived(true)));
+    for (String id : archived) {
+      var _ = client.runs().annotate(id, AnnotateRequest.archived(true));
+    }
     return new Result(
         present ? ImportAnswer.PRESENT : ImportAnswer.IMPORTED,
         run.runId(),
@@ -156,7 +158,8 @@ final class EventImport {
 
   private void send(String runId, ScriptBatch batch) {
     while (stored < batch.sequence()) {
-      ScriptReceipt receipt = client.scripts().report(runId, new ScriptReport(List.of(batch), null));
+      ScriptReceipt receipt =
+          client.scripts().report(runId, new ScriptReport(List.of(batch), null));
       if (receipt.state().isTerminal()) {
         throw new TrainyardException(
             ErrorCode.ILLEGAL_TRANSITION,

@@ -12,6 +12,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.system.file.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EventImportTest {
   /** From TensorBoard's own writer: the loss 0.5 at step 1, and 0.25 at step 2. */
-  private static final byte[] FILE = HexFormat.of().parseHex("1a00000000000000129bd82d0900000040fc54d94110012a0d0a0b0a046c6f7373150000003f8db02e39" + "1a00000000000000129bd82d0900000040fc54d94110022a0d0a0b0a046c6f7373150000803eeddb3c47");
+  private static final byte[] FILE =
+      HexFormat.of()
+          .parseHex(
+              "1a00000000000000129bd82d0900000040fc54d94110012a0d0a0b0a046c6f7373150000003f8db02e39"
+                  + "1a00000000000000129bd82d0900000040fc54d94110022a0d0a0b0a046c6f7373150000803eeddb3c47");
 
   @TempDir Path folder;
   private final CommandTestCluster cluster = new CommandTestCluster();
@@ -41,8 +46,10 @@ class EventImportTest {
 
   @BeforeEach
   void start() {
-    cluster.on("/api/v1/scripts", exchange -> CommandTestCluster.json(exchange, 200, begin(exchange)));
-    cluster.on("/api/v1/runs", exchange -> CommandTestCluster.json(exchange, 200, change(exchange)));
+    cluster.on(
+        "/api/v1/scripts", exchange -> CommandTestCluster.json(exchange, 200, begin(exchange)));
+    cluster.on(
+        "/api/v1/runs", exchange -> CommandTestCluster.json(exchange, 200, change(exchange)));
   }
 
   @AfterEach
@@ -65,7 +72,9 @@ class EventImportTest {
     ObjectNode run = Objects.requireNonNull(runs.get(path.getName(3).toString()));
     byte[] body = exchange.getRequestBody().readAllBytes();
     if (path.endsWith("batches")) {
-      Json.tree(body).findValues("loss").forEach(loss -> losses.add(loss.asText()));
+      Json.read(body, ScriptReport.class).batches().stream()
+          .flatMap(batch -> batch.points().stream())
+          .forEach(point -> losses.add(String.valueOf(point.values().get("loss"))));
       return new ScriptReceipt(1, reported, List.of(), List.of());
     } else if (path.endsWith("file")) {
       String hash = HexFormat.of().formatHex(Digests.sha256().digest(body));
@@ -99,7 +108,8 @@ class EventImportTest {
 
     assertThat(importBytes(FILE.length)).isZero();
 
-    assertThat(cluster.out()).contains("Run r-1 (a/b) was imported; it replaces r-0, now archived.");
+    assertThat(cluster.out())
+        .contains("Run r-1 (a/b) was imported; it replaces r-0, now archived.");
     assertThat(Objects.requireNonNull(runs.get("r-0")).path("archived").asBoolean()).isTrue();
     assertThat(losses).containsExactly("0.5", "0.5", "0.25");
   }

@@ -44,6 +44,7 @@ final class BatchCutter {
   private static final int POINT_BYTES = 48;
 
   private static final int VALUE_BYTES = 24;
+
   /** Takes the finished batches. */
   interface Output {
     void add(ScriptBatch batch) throws IOException;

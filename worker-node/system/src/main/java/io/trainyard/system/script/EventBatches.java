@@ -21,7 +21,10 @@ public final class EventBatches {
    * @param progress receives the size of each event
    */
   public static void cut(
-      EventRun run, Consumer<ScriptBatch> batches, Consumer<String> notices, LongConsumer progress) {
+      EventRun run,
+      Consumer<ScriptBatch> batches,
+      Consumer<String> notices,
+      LongConsumer progress) {
     Set<String> told = new LinkedHashSet<>();
     Consumer<String> tell =
         sentence -> {

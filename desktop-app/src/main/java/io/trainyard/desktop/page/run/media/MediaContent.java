@@ -104,6 +104,8 @@ sealed interface MediaContent {
     }
     double total = Arrays.stream(counts).sum();
     return new Histogram(
-        min, max, Arrays.stream(counts).mapToObj(it -> (int) Math.ceil(1000 * it / total)).toList());
+        min,
+        max,
+        Arrays.stream(counts).mapToObj(it -> (int) Math.ceil(1000 * it / total)).toList());
   }
 }

@@ -76,10 +76,11 @@ public final class MediaView extends HBox {
   }
 
   private void bind() {
+    Node loading = LabelFactory.placeholder(texts.get("script.media.loading"));
     seen.addListener((o, before, now) -> viewModel.setSeen(now));
     viewModel.series().addListener((o, before, now) -> showChoice());
     viewModel.choice().addListener((o, before, now) -> showChoice());
-    viewModel.content().subscribe(now -> card.body(now.map(this::node).orElseGet(HBox::new)));
+    viewModel.content().subscribe(now -> card.body(now.map(this::node).orElse(loading)));
     names
         .getSelectionModel()
         .selectedItemProperty()
@@ -130,7 +131,9 @@ public final class MediaView extends HBox {
       }
       case MediaContent.Failed(Exception failure) ->
           new EmptyStatePanel(
-              Material2AL.ERROR_OUTLINE, texts.get("script.media.failed"), FailureMessage.of(texts, failure).happened());
+              Material2AL.ERROR_OUTLINE,
+              texts.get("script.media.failed"),
+              FailureMessage.of(texts, failure).happened());
     };
   }
 

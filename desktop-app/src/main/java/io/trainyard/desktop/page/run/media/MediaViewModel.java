@@ -177,7 +177,8 @@ final class MediaViewModel {
   private MediaContent fetch(String id, Choice wanted) {
     ScriptsClient scripts = context.client().scripts();
     Series of = wanted.series();
-    return MediaContent.load(of, wanted.index(), step -> scripts.media(id, of.name(), step).items());
+    return MediaContent.load(
+        of, wanted.index(), step -> scripts.media(id, of.name(), step).items());
   }
 
   private void received(MediaContent arrived) {

@@ -81,15 +81,16 @@ final class EventFolder {
     Deque<Restart> ahead = new ArrayDeque<>(restarts);
     position = 0;
     for (EventFile file : files) {
-      file.read(event -> {
-            position++;
-            if (!ahead.isEmpty() && ahead.getFirst().position() == position) {
-              ahead.removeFirst();
-            }
-            if (ahead.isEmpty() || !isFrom(ahead.getFirst().step(), event)) {
-              events.accept(event);
-            }
-          })
+      file.read(
+              event -> {
+                position++;
+                if (!ahead.isEmpty() && ahead.getFirst().position() == position) {
+                  ahead.removeFirst();
+                }
+                if (ahead.isEmpty() || !isFrom(ahead.getFirst().step(), event)) {
+                  events.accept(event);
+                }
+              })
           .ifPresent(notices);
     }
   }
@@ -118,8 +119,7 @@ final class EventFolder {
 
   /** Returns a line that changes whenever its events do. */
   String fingerprint() {
-    return "%08x %s"
-        .formatted(checksum.getValue(), files.getFirst().path().getFileName());
+    return "%08x %s".formatted(checksum.getValue(), files.getFirst().path().getFileName());
   }
 
   boolean hasData() {

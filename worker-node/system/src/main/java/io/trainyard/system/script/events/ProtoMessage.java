@@ -43,7 +43,9 @@ final class ProtoMessage {
         in.skipRawBytes(size);
       } else {
         start = in.getTotalBytesRead();
-        in.skipField(tag);
+        if (!in.skipField(tag)) {
+          throw new InvalidProtocolBufferException("A group ends that has not begun.");
+        }
       }
       requireRoom(fields.size());
       int number = WireFormat.getTagFieldNumber(tag);

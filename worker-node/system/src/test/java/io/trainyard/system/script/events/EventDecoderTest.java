@@ -97,11 +97,13 @@ class EventDecoderTest {
   @Test
   void bothFormsOfAHistogramReachFromMinimumToMaximum() throws IOException {
     byte[] limits = packed(-5, 0, 1e-12, Double.MAX_VALUE);
-    decoder.decode("", event(0, 1, "w", 5, message(1, -1.0, 2, 2.0, 6, limits, 7, packed(0, 3, 1, 3))));
+    decoder.decode(
+        "", event(0, 1, "w", 5, message(1, -1.0, 2, 2.0, 6, limits, 7, packed(0, 3, 1, 3))));
     byte[] rows = message(1, 2, 4, packed(-1, 0, 3, 0, 2, 4));
     decoder.decode("", event(0, 1, "w", 9, plugin("histograms"), 8, rows));
 
-    var expected = new ScriptMedia.Histogram("w", 0, AT, List.of(-1.0, 0.0, 2.0), List.of(3.0, 4.0));
+    var expected =
+        new ScriptMedia.Histogram("w", 0, AT, List.of(-1.0, 0.0, 2.0), List.of(3.0, 4.0));
     assertThat(found.media).containsExactly(expected, expected);
   }
 

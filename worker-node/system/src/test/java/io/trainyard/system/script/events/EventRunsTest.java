@@ -116,7 +116,8 @@ class EventRunsTest {
       Arrays.stream(events).forEach(random::nextBytes);
       byte[] file = records(events);
       int hit = random.nextInt(events.length);
-      int at = records(Arrays.copyOf(events, hit)).length + random.nextInt(1, events[hit].length + 16);
+      int at =
+          records(Arrays.copyOf(events, hit)).length + random.nextInt(1, events[hit].length + 16);
       List<byte[]> expected = new ArrayList<>(List.of(events));
       if (random.nextBoolean()) {
         file[at] = (byte) (file[at] ^ random.nextInt(1, 256));
