@@ -11,7 +11,6 @@ from contextlib import closing
 from pathlib import Path
 
 import httpx
-
 import trainyard
 
 
