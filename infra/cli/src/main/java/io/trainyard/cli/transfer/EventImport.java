@@ -2,6 +2,7 @@ package io.trainyard.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.cli.await.Poller;
 import io.trainyard.cli.terminal.ShutdownHook;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
@@ -33,7 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
 
 /**
@@ -137,9 +138,9 @@ final class EventImport {
   private void send(String runId, LongConsumer progress) throws IOException {
     ShutdownHook interruption = new ShutdownHook("import", () -> end(runId, RunState.CANCELLED));
     interruption.install();
-    try {
+    try (Poller poller = Poller.onDaemonThread()) {
       storeListing(runId);
-      EventBatches.cut(events, batch -> send(runId, batch), notices::add, progress);
+      EventBatches.cut(events, batch -> send(runId, batch, poller), notices::add, progress);
       end(runId, RunState.SUCCEEDED);
     } finally {
       interruption.close();
@@ -156,23 +157,30 @@ final class EventImport {
     }
   }
 
-  private void send(String runId, ScriptBatch batch) {
-    while (stored < batch.sequence()) {
-      ScriptReceipt receipt =
-          client.scripts().report(runId, new ScriptReport(List.of(batch), null));
-      if (receipt.state().isTerminal()) {
-        throw new TrainyardException(
-            ErrorCode.ILLEGAL_TRANSITION,
-            "Run %s (%s) was ended during its import. Import it again to get all of it."
-                .formatted(runId, name));
-      }
-      stored = receipt.sequence();
-      if (stored < batch.sequence()) {
-        LockSupport.parkNanos(THROTTLED_PAUSE.toNanos());
-      } else {
-        notices.addAll(receipt.notices());
-      }
+  /** The master takes no batch while a run is over its rate of values, so this offers it again. */
+  private void send(String runId, ScriptBatch batch, Poller poller) {
+    if (batch.sequence() <= stored) {
+      return;
     }
+    try {
+      ScriptReceipt receipt =
+          poller.pollUntilPresent(() -> offer(runId, batch), THROTTLED_PAUSE).join();
+      stored = receipt.sequence();
+      notices.addAll(receipt.notices());
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof TrainyardException refusal ? refusal : e;
+    }
+  }
+
+  private Optional<ScriptReceipt> offer(String runId, ScriptBatch batch) {
+    ScriptReceipt receipt = client.scripts().report(runId, new ScriptReport(List.of(batch), null));
+    if (receipt.state().isTerminal()) {
+      throw new TrainyardException(
+          ErrorCode.ILLEGAL_TRANSITION,
+          "Run %s (%s) was ended during its import. Import it again to get all of it."
+              .formatted(runId, name));
+    }
+    return Optional.of(receipt).filter(it -> it.sequence() >= batch.sequence());
   }
 
   private void end(String runId, RunState state) {
