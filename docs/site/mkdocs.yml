@@ -63,6 +63,7 @@ nav:
       - reference/settings.md
       - reference/layers.md
       - reference/scripts.md
+      - reference/loggers.md
       - reference/script-findings.md
       - reference/rest-api.md
       - reference/clients.md

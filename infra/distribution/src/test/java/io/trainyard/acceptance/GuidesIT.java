@@ -74,9 +74,10 @@ class GuidesIT {
     String guide = Files.readString(Path.of("../../docs/guide/own-code.md"));
     List<String> code = blocks(guide, "python");
     List<String> sessions = blocks(guide, "");
-    String watched = code.get(0).substring(0, code.get(0).indexOf("for step")) + code.get(1);
-    String mended = watched.replace("loss.backward()", "optimizer.zero_grad(); loss.backward()");
-    List<String> scripts = List.of(code.get(0), watched, mended, mended);
+    String mended =
+        code.get(0).replace("loss.backward()", "optimizer.zero_grad(); loss.backward()");
+    String logging = mended.substring(0, mended.indexOf("for step")) + code.get(1);
+    List<String> scripts = List.of(code.get(0), mended, logging, logging);
 
     // The worker has another Python, so the sandbox would hide this one.
     Path environment = Path.of(python).resolve("../..").normalize();
