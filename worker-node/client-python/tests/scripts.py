@@ -45,3 +45,7 @@ def logged(run, name="loss"):
     """All stored points of a metric, as pairs of step and value."""
     points = run.metrics("iteration").query("name == @name")
     return list(zip(points.step, points.value, strict=True))
+
+
+def media(run, name, step):
+    return run._rest.get(f"/api/v1/runs/{run.id}/media/step", name=name, step=step)["items"]

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from conftest import PROGRAM
-from scripts import logged
+from scripts import logged, media
 from test_torch_scripts import PYTHON, pytestmark
 
 from trainyard.follow.arguments import of_words
@@ -33,9 +33,9 @@ def execute(folder, *command, **environment):
 
 def follow(cluster, folder, *command, options=(), **environment):
     """The runs of the command, oldest first, and the ended process."""
-    before = set(cluster.runs().index)
+    before = set(cluster.runs().get("run_id", ()))
     ended = execute(folder, PROGRAM, "run", *options, "--", *command, **environment)
-    new = [it for it in reversed(cluster.runs().index) if it not in before]
+    new = [it for it in cluster.runs().run_id[::-1] if it not in before]
     return [cluster.run(it) for it in new], ended
 
 
@@ -46,10 +46,6 @@ def script(folder, source):
 
 def names(run):
     return set(run.metrics().name)
-
-
-def media(run, name, step):
-    return run._rest.get(f"/api/v1/runs/{run.id}/media/step", name=name, step=step)["items"]
 
 
 @pytest.fixture(scope="module")

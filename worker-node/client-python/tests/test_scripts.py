@@ -1,6 +1,8 @@
 """Scripts that report to the real master."""
 
 import argparse
+import base64
+import io
 import json
 import logging
 import math
@@ -10,6 +12,7 @@ import subprocess
 import sys
 
 import numpy as np
+import PIL.Image
 import pytest
 import scripts
 from conftest import PROGRAM
@@ -65,6 +68,47 @@ def test_mistakes_are_named_once_and_the_rest_arrives(cluster, capsys, tmp_path)
         assert said.count(part) == 1, said
     assert "\x1b" not in said
     assert logged(cluster.run(run.id)) == [(0, 2), (1, 2)]
+
+
+def test_init_alone_keeps_the_output_without_secrets(cluster, command, tmp_path):
+    source = """
+        import logging
+        logging.basicConfig(level="INFO", format="%(message)s")
+        trainyard.init("printing")
+        print("\\x1b[31mred", sys.argv[-1], end="\\x1b[0m\\n")
+        print("10 %\\r99 %")
+        logging.info("logged")
+        raise ValueError("no data")
+        """
+    launcher = ["sh", "-c", f'{sys.executable} "$0" --api-key very-secret']
+
+    ended = scripts.run(tmp_path, source, launcher)
+
+    assert "very-secret" in ended.stdout
+    log = until(lambda: (text := command("logs", "printing")).count("no data") and text)
+    for line in ("red ***", "99 %", "logged", "ValueError: no data"):
+        assert f"{line}\n" in log
+    assert "10 %" not in log
+
+
+def test_pictures_texts_histograms_and_later_settings_arrive(cluster):
+    noise = np.random.default_rng(0).integers(256, size=(3, 900, 900))
+
+    with trainyard.init(config={"lr": 0.1}) as run:
+        run.update_config({"lr": 0.2, "net": {"depth": 2}})
+        pictures = [trainyard.Image(np.full((2, 5), 0.5), "grey"), trainyard.Image(noise)]
+        run.log({"val": {"loss": 1, "samples": pictures}, "poem": "<b>a</b>"}, step=3)
+        run.log({"weights": trainyard.Histogram([1, 1, 2, math.nan], bins=2)}, step=3)
+
+    stored = cluster.run(run.id)
+    grey, large = scripts.media(stored, "val/samples", 3)
+    picture = PIL.Image.open(io.BytesIO(base64.b64decode(grey["data"])))
+    assert (grey["caption"], picture.size, picture.getpixel((0, 0))) == ("grey", (5, 2), 128)
+    assert 100_000 < len(base64.b64decode(large["data"])) <= 250_000
+    assert scripts.media(stored, "poem", 3)[0]["text"] == "<b>a</b>"
+    assert scripts.media(stored, "weights", 3)[0]["counts"] == [2, 1]
+    assert logged(stored, "val/loss") == [(3, 1)]
+    assert stored.details()["script"]["config"] == {"lr": "0.2", "net.depth": "2"}
 
 
 def test_a_cancel_is_shown_and_stops_nothing(cluster, capsys):

@@ -93,6 +93,8 @@ class Delivery:
                     pause = _PAUSE_SECONDS
                 except Exception as error:
                     self._explain(error)
+                    # A master that was restarted needs the command again, to mask its secrets.
+                    self.sender.has_begun = False
                     time.sleep(pause)
                     pause = min(2 * pause, _LONGEST_PAUSE_SECONDS)
 

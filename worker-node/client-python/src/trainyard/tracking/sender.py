@@ -33,11 +33,11 @@ class Sender:
         self._faulty: Path | None = None
         self._heartbeat = 0.0
         self.run: Json = {}
-        self.done = False
+        self.has_begun = self.done = False
 
     def report(self, rest: Rest) -> bool:
-        if not self.run:
-            self.run = self._begin(rest)
+        if not self.has_begun:
+            self.run, self.has_begun = self._begin(rest), True
             return True
         # It is read first, because nothing is added after it.
         end = self._spool.end or self._spool.read("end")

@@ -10,6 +10,7 @@ import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptSummary;
+import io.trainyard.contract.script.Secrets;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.run.Run;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the batches of one script, so that each counts once. Blocking; thread-safe. */
@@ -46,6 +48,7 @@ final class ScriptInbox {
   private final Clock clock;
   private @Nullable Known cached;
   private Instant nextDiagnosis = Instant.MIN;
+  private volatile UnaryOperator<String> hiding = Secrets.hiding(List.of(), Map.of());
   private volatile Instant contact;
   private volatile @Nullable ScriptSummary summary;
 
@@ -63,6 +66,14 @@ final class ScriptInbox {
   /** Returns empty before the first report to this master. Never blocks. */
   Optional<ScriptSummary> summary() {
     return Optional.ofNullable(summary);
+  }
+
+  /**
+   * Masks them in the output, which {@code trainyard.init} sends as it is. They are not stored, so
+   * that client begins its run again after each outage.
+   */
+  void hideSecretsOf(List<String> command) {
+    hiding = Secrets.hiding(command, Map.of());
   }
 
   synchronized ScriptReceipt receive(Run run, List<ScriptBatch> batches) {
@@ -122,7 +133,7 @@ final class ScriptInbox {
   }
 
   /** Everything in a line follows from its batch, so that the history keeps a repeated one once. */
-  private static void addLines(Run run, @Nullable ScriptOutput output, List<LogLine> lines) {
+  private void addLines(Run run, @Nullable ScriptOutput output, List<LogLine> lines) {
     for (int i = 0; output != null && i < output.lines().size(); i++) {
       lines.add(
           new LogLine(
@@ -132,7 +143,7 @@ final class ScriptInbox {
               output.first() + i,
               "INFO",
               output.isError(i) ? ScriptOutput.ERROR_LOGGER : "script",
-              ScriptLimits.shortened(output.lines().get(i), ScriptLimits.MAX_LINE_LENGTH),
+              ScriptLimits.shortened(hiding.apply(output.lines().get(i)), ScriptLimits.MAX_LINE_LENGTH),
               Instant.ofEpochMilli(output.at())));
     }
   }

@@ -67,6 +67,7 @@ public record ScriptService(
         && run.lastAttempt().orElseThrow().started() == null) {
       tracker.append(telemetry.start(run.id()));
     }
+    tracker.inbox(run).hideSecretsOf(request.script().command());
     return runs.find(run.id());
   }
 

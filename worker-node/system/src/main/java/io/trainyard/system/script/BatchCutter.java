@@ -23,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -162,21 +161,11 @@ final class BatchCutter {
     config.put(name, text);
   }
 
-  /** Takes a batch of {@code trainyard.init}. Its probe stays together with its points. */
-  void add(ScriptBatch batch) {
-    batch.media().forEach(this::add);
-    addExceptMedia(batch);
-  }
-
-  private synchronized void addExceptMedia(ScriptBatch batch) {
-    Objects.requireNonNullElse(batch.config(), Map.<String, String>of()).forEach(this::set);
-    if (batch.output() != null) {
-      batch.output().lines().forEach(this::print);
-    }
-    batch.points().forEach(this::add);
-    if (batch.network() != null || batch.probe() != null) {
-      makeRoom(Arrays.asList(batch.network(), batch.probe()));
-      cut(batch.network(), batch.probe());
+  /** A measurement of the network ends the batch, so it stays together with its points. */
+  synchronized void addMeasurement(@Nullable NetworkSample network, @Nullable ScriptProbe probe) {
+    if (network != null || probe != null) {
+      makeRoom(Arrays.asList(network, probe));
+      cut(network, probe);
     }
   }
 

@@ -88,8 +88,8 @@ final class MlflowMetrics {
       curves.put(given.key(), new Curve(run, value, counted));
     }
     target
-        .batches()
-        .add(new ScriptPoint(step, given.timestamp(), Map.of(given.key(), given.value())));
+        .precedence()
+        .add(MlflowRoutes.SOURCE, new ScriptPoint(step, given.timestamp(), Map.of(given.key(), given.value())));
   }
 
   /** Protobuf's JSON may have any number as a string, and always has NaN so. */

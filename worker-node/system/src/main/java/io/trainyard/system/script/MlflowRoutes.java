@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
  * refusal would end the script. Thread-safe.
  */
 final class MlflowRoutes {
+  static final String SOURCE = "mlflow";
+
   private static final Pattern LAUNCHER =
       Pattern.compile("\\b(torchrun|torch\\.distributed|accelerate|deepspeed|mpirun)\\b(?![_/-])");
   private static final Pattern READS =
@@ -51,7 +53,7 @@ final class MlflowRoutes {
     String key = ranks ? "" : id;
     MlflowRun run = runs.get(key);
     if (run == null) {
-      run = new MlflowRun(group.claim("mlflow", "", old -> old.named(name)), ranks, history);
+      run = new MlflowRun(group.claim(SOURCE, "", old -> old.named(name)), ranks, history);
       runs.put(key, run);
     }
     run.name(name);

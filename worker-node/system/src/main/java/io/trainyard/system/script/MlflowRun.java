@@ -67,7 +67,7 @@ final class MlflowRun {
   }
 
   void param(JsonNode param) {
-    run.batches().set(MlflowRoutes.key(param), remember(params, param));
+    run.precedence().set(MlflowRoutes.SOURCE, MlflowRoutes.key(param), remember(params, param));
   }
 
   /** MLflow's own tags, such as the user and the commit, repeat what the run knows. */

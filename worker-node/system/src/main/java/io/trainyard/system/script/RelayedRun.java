@@ -24,6 +24,7 @@ final class RelayedRun {
   private final String secret;
   private final SpoolSender sender;
   private final BatchCutter batches;
+  private final Precedence precedence;
   private RunLabels labels = RunLabels.NONE;
 
   RelayedRun(Spool spool, ScriptSink sink, String secret) {
@@ -32,6 +33,7 @@ final class RelayedRun {
     this.secret = secret;
     this.sender = new SpoolSender(spool, sink);
     this.batches = new BatchCutter(spool, secret, sender::notice);
+    this.precedence = new Precedence(batches);
   }
 
   /** Returns another run that masks the same secrets. */
@@ -51,6 +53,10 @@ final class RelayedRun {
 
   SpoolSender sender() {
     return sender;
+  }
+
+  Precedence precedence() {
+    return precedence;
   }
 
   BatchCutter batches() {

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * prints. Thread-safe.
  */
 final class TrainyardRoutes {
+  private static final String INIT = "init";
+
   /**
    * Serialized events of TensorBoard.
    *
@@ -41,16 +43,21 @@ final class TrainyardRoutes {
   /** Each numbers its batches from 1. */
   private static final class Sender {
     final RelayedRun run;
+    final String source;
     final EventDecoder decoder;
     long sequence;
 
-    Sender(RelayedRun run) {
-      BatchCutter batches = run.batches();
+    Sender(RelayedRun run, String source) {
+      Precedence precedence = run.precedence();
       this.run = run;
+      this.source = source;
       this.decoder =
           new EventDecoder(
               new EventDecoder.Listener(
-                  batches::add, batches::set, batches::add, run.sender()::notice));
+                  point -> precedence.add(source, point),
+                  (name, value) -> precedence.set(source, name, value),
+                  item -> precedence.add(source, item),
+                  run.sender()::notice));
     }
   }
 
@@ -65,15 +72,16 @@ final class TrainyardRoutes {
 
   /** In answers, "runId" is the sender's id, and "id" that of its run, once it has one. */
   Object begin(JsonNode query, ScriptRequest request) throws IOException {
+    String source = query.path("source").asText(INIT);
     RelayedRun run =
         group.claim(
-            query.path("source").asText("init"),
+            source,
             query.path("process").asText(""),
             old ->
                 old.named(request.name())
                     .withAll(Objects.requireNonNullElse(request.tags(), List.of())));
     String id = UUID.randomUUID().toString();
-    senders.put(id, new Sender(run));
+    senders.put(id, new Sender(run, source));
     return answer(run, Map.of("runId", id));
   }
 
@@ -82,7 +90,7 @@ final class TrainyardRoutes {
     synchronized (sender) {
       for (ScriptBatch batch : report.batches()) {
         if (batch.sequence() > sender.sequence) {
-          sender.run.batches().add(batch);
+          sender.run.precedence().add(sender.source, batch);
           sender.sequence = batch.sequence();
         }
       }
@@ -113,7 +121,7 @@ final class TrainyardRoutes {
   }
 
   private Sender sender(String id) {
-    return senders.computeIfAbsent(id, _ -> new Sender(group.first()));
+    return senders.computeIfAbsent(id, _ -> new Sender(group.first(), INIT));
   }
 
   private static Object answer(RelayedRun run, Map<String, Object> fields) {

@@ -80,6 +80,19 @@ class ScriptRelayTest {
             .formatted(step));
   }
 
+  @Test
+  void theFirstLoggerKeepsAMetricAndArgumentsYieldToSettings() throws Exception {
+    String settings = "{'batches':[{'sequence':9,'config':{%s}}]}";
+    String first = claim("wandb", "1", "a");
+    var _ = report(first, 1);
+    var _ = report(claim("init", "1", "a"), 2);
+    post(first + "/batches", settings.formatted("'lr':'own'"));
+    post(claim("model", "1", "a") + "/batches", settings.formatted("'lr':'default','seed':'0'"));
+
+    assertThat(points()).containsExactly("1=1.0");
+    assertThat(master.config()).isEqualTo(Map.of("lr", "own", "seed", "0"));
+  }
+
   private static HttpResponse<String> send(String method, String url, String body)
       throws Exception {
     return HTTP.send(
