@@ -20,7 +20,6 @@ from torch.compiler import is_compiling
 from torch.optim.optimizer import register_optimizer_step_post_hook
 
 from ..tracking import endings, origin, values
-from ..watch.watcher import _is_recording as is_recording
 from . import losses, models, runs
 from .training import Curve, Training
 
@@ -68,12 +67,9 @@ class _Follower:
         # With a given gradient, it is a part of another pass, as in checkpointing.
         if not isinstance(loss, torch.Tensor) or (grad_tensors is not None and loss.numel() != 1):
             return
-        if type(loss) is torch.Tensor and loss.is_cpu:
-            value = loss.item()
-        elif is_recording():
+        value = loss.item() if type(loss) is torch.Tensor and loss.is_cpu else _snapshot(loss)
+        if value is None:
             return
-        else:
-            value = values.snapshot(loss)
         if len(self.passes) < _MOST_PASSES:
             self.passes.append((value, sys._getframe(3).f_lineno, losses.is_scaled(loss)))
         if not self.has_optimizer:
@@ -190,6 +186,13 @@ def leave_watching() -> None:
     _follower.watches = False
     if _follower.training:
         _follower.training.stop_watching()
+
+
+def _snapshot(loss: Any) -> Any:
+    # This import takes a second, which a process that does not train should not pay.
+    from ..watch.hooks import is_recording
+
+    return None if is_recording() else values.snapshot(loss)
 
 
 def _before(owner: Any, name: str, listener: Callable[..., None]) -> None:

@@ -8,8 +8,10 @@ import traceback
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
+import torch
 from torch import nn
 from torch._dynamo.callback import callback_handler
+from torch.utils._python_dispatch import is_in_torch_dispatch_mode
 
 Guard = Callable[[Callable[..., None]], Callable[..., None]]
 
@@ -63,6 +65,18 @@ class ModuleHook:
             handle.remove()
         if self._unhook in callback_handler.start_callbacks:
             callback_handler.remove_start_callback(self._unhook)
+
+
+def is_recording() -> bool:
+    """A measurement would break the graph that PyTorch records, or become a part of it."""
+    return bool(
+        torch.compiler.is_compiling()
+        or torch.jit.is_tracing()
+        # Such modes trace for make_fx, compute with fake tensors, or cache for checkpointing.
+        or is_in_torch_dispatch_mode()
+        or torch._C._are_functorch_transforms_active()
+        or (torch.cuda.is_initialized() and torch.cuda.is_current_stream_capturing())
+    )
 
 
 def has_compiled() -> bool:

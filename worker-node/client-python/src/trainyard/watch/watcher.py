@@ -20,11 +20,11 @@ from torch.optim.optimizer import (
     register_optimizer_step_post_hook,
     register_optimizer_step_pre_hook,
 )
-from torch.utils._python_dispatch import is_in_torch_dispatch_mode
 
 from . import clues
 from .figures import present
 from .forward import Json
+from .hooks import is_recording
 from .measurement import Measurement, parameters_of
 from .rows import Rows
 from .validation import Validations
@@ -57,7 +57,7 @@ class Watcher:
         earlier: Watcher | None = None,
     ) -> None:
         # An older PyTorch must fail here, before there is a hook that would fail in each step.
-        _is_recording()
+        is_recording()
         # Accelerate and Lightning wrap the optimizer that takes the steps.
         while isinstance(getattr(optimizer, "optimizer", None), torch.optim.Optimizer):
             optimizer = optimizer.optimizer
@@ -117,7 +117,7 @@ class Watcher:
         """Makes a hook that changes nothing, never raises, and is left out of compiled code."""
 
         def hook(*arguments: Any) -> None:
-            if _is_recording() or not self._open:
+            if is_recording() or not self._open:
                 return
             start = time.perf_counter()
             try:
@@ -270,15 +270,3 @@ def _hook_optimizers() -> None:
 
     register_optimizer_step_pre_hook(before)
     register_optimizer_step_post_hook(after)
-
-
-def _is_recording() -> bool:
-    """A measurement would break the graph that PyTorch records, or become a part of it."""
-    return bool(
-        torch.compiler.is_compiling()
-        or torch.jit.is_tracing()
-        # Such modes trace for make_fx, compute with fake tensors, or cache for checkpointing.
-        or is_in_torch_dispatch_mode()
-        or torch._C._are_functorch_transforms_active()
-        or (torch.cuda.is_initialized() and torch.cuda.is_current_stream_capturing())
-    )
