@@ -101,7 +101,7 @@ def _has_account(given: Any) -> bool:
 
 def _begin(theirs: Any, name: str | None) -> None:
     if run := runs.begin("wandb", {"name": name, "tags": list(theirs.tags or ())}):
-        _copies[id(theirs)] = _Copy(run, theirs.starting_step)
+        _copies[id(theirs)] = _Copy(run, theirs.step)
         _configured(theirs)
 
 

@@ -111,7 +111,7 @@ final class RecordingSink implements ScriptSink {
   List<String> points() {
     return batches.stream()
         .flatMap(batch -> batch.points().stream())
-        .map(point -> point.step() + "=" + point.values().get("loss"))
+        .map(point -> point.step() + "=" + point.values().values().iterator().next())
         .toList();
   }
 

@@ -74,10 +74,14 @@ class ScriptRelayTest {
   }
 
   private JsonNode report(String sender, int step) throws Exception {
+    return report(sender, step, "loss");
+  }
+
+  private JsonNode report(String sender, int step, String name) throws Exception {
     return post(
         sender + "/batches",
-        "{'batches':[{'sequence':%d,'points':[{'step':%<d,'at':1,'values':{'loss':1}}]}]}"
-            .formatted(step));
+        "{'batches':[{'sequence':%d,'points':[{'step':%<d,'at':1,'values':{'%s':1}}]}]}"
+            .formatted(step, name));
   }
 
   @Test
@@ -158,11 +162,11 @@ class ScriptRelayTest {
 
   @Test
   void sourcesShareATrainingUntilOneOfThemClaimsAgain() throws Exception {
-    report(claim("model", "a", ""), 1);
+    report(claim("model", "a", ""), 1, "auto/loss");
     report(claim("init", "a", "first"), 2);
     report(claim("model", "b", "other process"), 3);
     report(claim("init", "a", "second"), 4);
-    report(claim("model", "a", ""), 5);
+    report(claim("model", "a", ""), 5, "auto/loss");
     report(claim("model", "a", ""), 6);
     finish(FAILED);
 
@@ -269,9 +273,10 @@ class ScriptRelayTest {
 
   @Test
   void eachBatchOfEachSenderCountsOnce() throws Exception {
-    String report =
-        "{'batches':[{'sequence':1,'points':[{'step':4,'at':1,'values':{'loss':0.5}}]}]}";
     for (String source : List.of("init", "model")) {
+      String report =
+          "{'batches':[{'sequence':1,'points':[{'step':4,'at':1,'values':{'%s/loss':0.5}}]}]}"
+              .formatted(source);
       String sender = claim(source, "a", "");
       post(sender + "/batches", report);
 
