@@ -143,7 +143,8 @@ final class ScriptInbox {
               output.first() + i,
               "INFO",
               output.isError(i) ? ScriptOutput.ERROR_LOGGER : "script",
-              ScriptLimits.shortened(hiding.apply(output.lines().get(i)), ScriptLimits.MAX_LINE_LENGTH),
+              ScriptLimits.shortened(
+                  hiding.apply(output.lines().get(i)), ScriptLimits.MAX_LINE_LENGTH),
               Instant.ofEpochMilli(output.at())));
     }
   }

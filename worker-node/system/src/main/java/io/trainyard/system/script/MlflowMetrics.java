@@ -89,7 +89,9 @@ final class MlflowMetrics {
     }
     target
         .precedence()
-        .add(MlflowRoutes.SOURCE, new ScriptPoint(step, given.timestamp(), Map.of(given.key(), given.value())));
+        .add(
+            MlflowRoutes.SOURCE,
+            new ScriptPoint(step, given.timestamp(), Map.of(given.key(), given.value())));
   }
 
   /** Protobuf's JSON may have any number as a string, and always has NaN so. */
