@@ -87,7 +87,7 @@
     <failsafe.version>3.3.2</failsafe.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <juniversalchardet.version>2.5.2</juniversalchardet.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <imageio-webp.version>3.15.3</imageio-webp.version>
     <jflac.version>1.5.2</jflac.version>
     <jlayer.version>1.0.1</jlayer.version>

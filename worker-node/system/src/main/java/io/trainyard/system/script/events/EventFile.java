@@ -86,8 +86,9 @@ record EventFile(Path path, long bytes) {
   }
 
   private static boolean isIntact(ByteBuffer header) {
-    return header.getLong(0) >= 0
-        && header.getInt(Long.BYTES) == checksum(header.array(), Long.BYTES);
+    byte[] length = new byte[Long.BYTES];
+    header.get(0, length);
+    return header.getLong(0) >= 0 && header.getInt(Long.BYTES) == checksum(length, Long.BYTES);
   }
 
   private static int checksum(byte[] data, int length) {
