@@ -51,7 +51,9 @@ def names(run):
 @pytest.fixture(scope="module")
 def loops(cluster, tmp_path_factory):
     command = [PYTHON, LOOPS, "--lr=0.1", "--hub-token", "very-secret"]
-    runs, ended = follow(cluster, tmp_path_factory.mktemp("loops"), *command)
+    runs, ended = follow(
+        cluster, tmp_path_factory.mktemp("loops"), *command, options=["--name=loops"]
+    )
     printed = json.loads(ended.stdout.splitlines()[-1])
     assert "Trainyard:" not in ended.stderr
     return dict(zip(printed["losses"], runs, strict=True)), printed, command
@@ -66,6 +68,8 @@ def test_each_training_is_a_run_with_its_losses(loops):
             expected = [value for it, value in losses if it == name]
             assert stored == pytest.approx(expected, rel=1e-3), (training, name)
     assert [step for step, _ in logged(runs["unfrozen_later"], "auto/loss")] == [*range(1, 25)]
+    assert [step for step, _ in logged(runs["wrapped"], "auto/loss")] == [*range(1, 13)]
+    assert runs["divided"].details()["name"] == "loops-2"
     assert {run.details()["state"] for run in runs.values()} == {"SUCCEEDED"}
 
 
@@ -79,7 +83,13 @@ def test_the_run_has_the_arguments_the_pace_the_layers_and_the_packages(loops, t
     runs, _, _ = loops
     plain = runs["plain"]
 
-    assert plain.details()["script"]["config"] == {"lr": "0.1", "width": "16", "hub_token": "***"}
+    assert plain.details()["script"]["config"] == {
+        "lr": "0.1",
+        "width": "16",
+        "hub_token": "***",
+        "auto/optimizer": "SGD",
+        "auto/lr": "0.1",
+    }
     assert names(plain) == {"auto/loss", "auto/lr", "auto/steps_per_second", "auto/data_wait"}
     assert logged(plain, "auto/lr")[0] == (1, 0.1)
     assert all(0 <= share <= 1 for _, share in logged(plain, "auto/data_wait"))
@@ -151,10 +161,11 @@ def test_tensorboard_arrives_and_keeps_its_files(cluster, tmp_path, package):
         from {package} import SummaryWriter
         for rate in (0.5, 0.25):
             with SummaryWriter(f"runs/{{rate}}") as train, SummaryWriter("runs/val") as val:
+                if rate == 0.25:
+                    train.add_scalars("error", {{"top1": 3}}, 1)
                 for step in range(2):
-                    train.add_scalar("loss", rate + step, step)
                     val.add_scalar("loss", 7, step)
-                train.add_scalars("error", {{"top1": 3}}, 1)
+                    train.add_scalar("loss", rate + step, step)
                 train.add_image("sample", np.zeros((3, 4, 4)), 1)
                 train.add_text("note", "<b>text</b>", 1)
                 train.add_histogram("weights", np.arange(10), 1)

@@ -58,12 +58,37 @@ def accumulated(divided):
     for inputs, labels in batches():
         parts = []
         for part in zip(inputs.chunk(4), labels.chunk(4), strict=True):
-            loss = cross_entropy(model(part[0]), part[1])
+            loss = cross_entropy(model(part[0]), part[1], reduction="sum") / len(part[1])
             (loss / 4 if divided else loss).backward()
             parts.append(loss.item())
         optimizer.step()
         optimizer.zero_grad()
         yield "auto/loss", sum(parts) / 4
+
+
+def adversarial():
+    model, optimizer = build()
+    for inputs, labels in batches():
+        cross_entropy(model(inputs.requires_grad_()), labels).backward()
+        model.zero_grad()
+        loss = cross_entropy(model(inputs.detach() + 0.1 * inputs.grad.sign()), labels)
+        torch.autograd.backward(loss)
+        optimizer.step()
+        yield "auto/loss", loss.item()
+
+
+class Wrapper(torch.optim.Optimizer):
+    def __init__(self, inner):
+        super().__init__(inner.param_groups, {})
+        self.inner = inner
+
+    def step(self):
+        self.inner.step()
+
+
+def wrapped():
+    model, optimizer = build()
+    yield from steps(model, Wrapper(optimizer))
 
 
 def mixed_precision():
@@ -189,6 +214,8 @@ trainings = {
     "plain": plain(),
     "divided": accumulated(True),
     "undivided": accumulated(False),
+    "adversarial": adversarial(),
+    "wrapped": wrapped(),
     "mixed_precision": mixed_precision(),
     "two_optimizers": two_optimizers(),
     "unfrozen_later": unfrozen_later(),

@@ -16,12 +16,19 @@ def parameters_of(optimizers: Iterable[Any]) -> set[int]:
     return {id(parameter) for group in groups for parameter in group["params"]}
 
 
-def owners(parameters: set[int]) -> list[nn.Module]:
-    """The fewest outermost modules that have these parameters.
+def owners(optimizers: list[Any], known: Iterable[nn.Module]) -> list[nn.Module]:
+    """The fewest outermost modules that have the optimizers' parameters.
 
     Hooks on calls would miss a model that is called through a method, as in Lightning.
     """
-    modules = _all_modules()
+    groups = (group for optimizer in optimizers for group in optimizer.param_groups)
+    parameters = {
+        id(it) for group in groups for it in group["params"] if isinstance(it, nn.Parameter)
+    }
+    modules = list(known)
+    # The search takes a tenth of a second, and some scripts create an optimizer for each batch.
+    if parameters.difference(*map(held_by, modules)):
+        modules = _all_modules()
     inner = {id(child) for module in modules for child in module._modules.values()}
     roots = [(it, held_by(it)) for it in modules if id(it) not in inner]
     found, rest = [], set(parameters)

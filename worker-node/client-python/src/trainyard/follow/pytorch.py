@@ -35,6 +35,7 @@ class _Follower:
         self.fresh: list[weakref.ref[Any]] = []
         self.curves: weakref.WeakKeyDictionary[Any, Curve] = weakref.WeakKeyDictionary()
         self.passes: list[losses.Pass] = []
+        self.most_passes = 1
         self.unscaled: Any = None
         self.unstepped: list[tuple[float, Any]] = []
         self.has_optimizer = self.has_stepped = self.nested = False
@@ -44,13 +45,13 @@ class _Follower:
         self.fresh.append(weakref.ref(optimizer))
         self.has_optimizer = True
 
-    def on_zero_grad(self, optimizer: Any, *_: Any, **_options: Any) -> None:
+    def on_zero_grad(self, owner: Any, *_: Any, **_options: Any) -> None:
         """Passes that are cleared without a step, as in an adversarial attack, are not the loss."""
         if self.fresh:
             self._adopt()
         if self.passes and not self.has_stepped:
             self._count_without_step()
-        elif self.passes and (curve := self.curves.get(optimizer)) and not curve.suffix:
+        elif self.passes and self.training and self.training.is_cleared_by(owner):
             self.passes = []
 
     def on_scale(self, scaler: Any, outputs: Any) -> None:
@@ -71,14 +72,16 @@ class _Follower:
         if value is None:
             return
         if len(self.passes) < _MOST_PASSES:
-            self.passes.append((value, sys._getframe(3).f_lineno, losses.is_scaled(loss)))
+            self.passes.append((value, losses.line_of(sys._getframe(2)), losses.divisor(loss)))
         if not self.has_optimizer:
             self._count_without_step()
 
     def on_step(self, optimizer: Any) -> None:
         self.has_stepped = True
         loss, curve = self._take_loss(), self.curves.get(optimizer)
-        if curve:
+        # An optimizer such as Lookahead wraps one that has just taken this step.
+        if curve and (loss is not None or curve.stepper in (0, id(optimizer))):
+            curve.stepper = id(optimizer)
             if curve.training is not self.training:
                 self.training, self.nested = curve.training, True
             self._log(curve, optimizer, loss, time.time())
@@ -92,7 +95,11 @@ class _Follower:
 
     def _take_loss(self) -> Any:
         passes, self.passes = self.passes, []
-        return passes[0][0] if len(passes) == 1 else losses.StepLoss(passes) if passes else None
+        if len(passes) > self.most_passes:
+            self.most_passes = len(passes)
+        if self.most_passes == 1 and passes:
+            return passes[0][0]
+        return losses.StepLoss(passes, self.most_passes) if passes else None
 
     def _log(self, curve: Curve, optimizer: Any, loss: Any, now: float) -> None:
         curve.step += 1
@@ -128,7 +135,7 @@ class _Follower:
         self.on = origin.reports()
         if not self.on or not parameters or (is_other and self._ignores_others()):
             return
-        roots = models.owners(parameters)
+        roots = models.owners(optimizers, current.roots if current else ())
         if current and is_other:
             # Bare tensors, such as a latent code or an adversarial input, are not a model.
             if not roots and current.is_alive():
@@ -152,6 +159,7 @@ class _Follower:
                 runs.finish(current.run, "SUCCEEDED")
             self.training, self.nested, self.has_stepped = None, False, False
             self.unstepped.clear()
+            self.most_passes = 1
 
     def _begin(self) -> Training | None:
         run = runs.begin("model", {})
@@ -171,6 +179,7 @@ _follower = _Follower()
 def attach(_torch: Any) -> None:
     _before(torch.optim.Optimizer, "__init__", _follower.on_creation)
     _before(torch.optim.Optimizer, "zero_grad", _follower.on_zero_grad)
+    _before(torch.nn.Module, "zero_grad", _follower.on_zero_grad)
     _before(torch.autograd, "backward", _follower.on_backward)
     scaler = getattr(torch.amp, "GradScaler", torch.cuda.amp.GradScaler)
     _before(scaler, "scale", _follower.on_scale)

@@ -15,6 +15,7 @@ from . import arguments, models
 
 _LONGEST_GAP_SECONDS = 1
 _SHORTEST_GAP_SECONDS = 0.02
+_SETTINGS = ("lr", "momentum", "weight_decay")
 
 
 @dataclass
@@ -24,6 +25,7 @@ class Curve:
     training: Training
     suffix: str
     step: int = 0
+    stepper: int = 0
     due: float = 0
 
     def __post_init__(self) -> None:
@@ -40,7 +42,7 @@ class Training:
         self.run = run
         self.add = run._recorder.add
         self.curves: dict[str, Curve] = {}
-        self._roots: weakref.WeakSet[nn.Module] = weakref.WeakSet()
+        self.roots: weakref.WeakSet[nn.Module] = weakref.WeakSet()
         self._optimizers: weakref.WeakSet[Any] = weakref.WeakSet()
         self._clock: Curve | None = None
         self._began = time.time()
@@ -48,11 +50,15 @@ class Training:
         run._recorder.add_settings(values.settings(arguments.settings(), run._messages.say))
 
     def has(self, parameters: set[int]) -> bool:
-        own = models.parameters_of(self._optimizers).union(*map(models.held_by, self._roots))
+        own = models.parameters_of(self._optimizers).union(*map(models.held_by, self.roots))
         return not own.isdisjoint(parameters)
 
     def is_alive(self) -> bool:
         return any(True for _ in self._optimizers)
+
+    def is_cleared_by(self, owner: Any) -> bool:
+        """Whether `zero_grad` of this optimizer or module discards all passes so far."""
+        return self.curves.keys() == {""} and (owner in self._optimizers or owner in self.roots)
 
     def curve(self, name: str) -> Curve:
         return self.curves.setdefault(name, Curve(self, name and f"/{name}"))
@@ -65,10 +71,13 @@ class Training:
         for parameters in dict.fromkeys(held.values()):
             name = models.name_of(roots, set(parameters)) if several else ""
             names[parameters] = f"{name}{len(names) + 1}" if name in names.values() else name
-        self._roots.update(roots)
+        self.roots.update(roots)
         self._optimizers.update(optimizers)
-        for optimizer in optimizers:
+        for optimizer, parameters in held.items():
             weakref.finalize(optimizer, self._release).atexit = False
+            self._describe(optimizer, names[parameters])
+        for name in names.values():
+            self.curve(name).stepper = 0
         return {it: self.curve(names[parameters]) for it, parameters in held.items()}
 
     def watch(self, roots: list[nn.Module]) -> None:
@@ -99,6 +108,15 @@ class Training:
                 if Training.waited:
                     logged["auto/data_wait"] = (Training.waited - waited) / (now - then)
         self.add((curve.step, now, logged))
+
+    def _describe(self, optimizer: Any, name: str) -> None:
+        """A loop over learning rates has the same arguments for all of its trainings."""
+        prefix = f"auto/{name}/" if name else "auto/"
+        group = optimizer.param_groups[0]
+        settings = {prefix + key: group[key] for key in _SETTINGS if group.get(key)}
+        if "initial_lr" in group:
+            settings[prefix + "lr"] = group["initial_lr"]
+        self.run.update_config({prefix + "optimizer": type(optimizer).__name__} | settings)
 
     def _release(self) -> None:
         if not self.is_alive():

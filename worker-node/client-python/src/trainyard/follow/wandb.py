@@ -30,6 +30,10 @@ class _Copy:
         for axis in data.keys() & self.axes.values():
             if (position := float(data[axis])) >= 0 and position.is_integer():
                 self.positions[axis] = int(position)
+            else:
+                # Steps are whole numbers, so this axis becomes a metric like any other.
+                self.axes = {name: it for name, it in self.axes.items() if it != axis}
+                self.positions.pop(axis, None)
         by_step: dict[int, dict[str, Any]] = {}
         for name in data:
             if name not in self.positions and not name.startswith("_"):

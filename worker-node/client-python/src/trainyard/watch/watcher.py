@@ -73,7 +73,7 @@ class Watcher:
             self._bytes = earlier._bytes
         self._due = 1
         self._patience = _FIRST_PATIENCE
-        self._described: list[str] = []
+        self._described: list[tuple[str, bool]] = []
         self._open = True
         self._started, self._spent = time.perf_counter(), 0.0
         self._first_step = self._steps
@@ -201,7 +201,8 @@ class Watcher:
         layers, probe = measurement.result(stepped, self._clock(), optimizers)
         found = self._find_clues(measurement, layers, probe.get("learningRate", 0))
         probe["step"]["clues"] = present(found)
-        names = [layer["layer"] for layer in layers]
+        # The shapes are unknown until a forward pass has been measured.
+        names = [(row.name, bool(row.shape)) for row in self._rows.all]
         if names != self._described:
             self._described = names
             probe |= self._rows.describe()

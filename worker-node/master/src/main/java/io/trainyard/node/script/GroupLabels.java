@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The names and tags of the runs of one command, whose own run is {@code first}. */
 record GroupLabels(Run first) {
@@ -31,10 +32,20 @@ record GroupLabels(Run first) {
         training.tags() == null ? known : joined(run.spec().tags(), training.tags());
     tags = several || known.contains(ScriptTraining.GROUP + first.id()) ? grouped(tags) : tags;
     String old = run.annotations().name();
-    String name = old == null || RunNames.isOfScript(old) ? training.name() : null;
+    String numbered = numbered(training.number());
+    String wanted = training.name() == null ? numbered : training.name();
+    String name = old == null || RunNames.isOfScript(old) || old.equals(numbered) ? wanted : null;
     return tags.equals(known) && (name == null || name.equals(old))
         ? Optional.empty()
         : Optional.of(new AnnotateRequest(name, tags, null, null));
+  }
+
+  /** Such as "sweep-2", if the first run has a name that somebody has chosen. */
+  private @Nullable String numbered(int number) {
+    String own = first.annotations().name();
+    String name = own + "-" + number;
+    boolean chosen = own != null && !RunNames.isOfScript(own);
+    return number > 1 && chosen && name.length() <= RunFieldLimits.MAX_NAME_LENGTH ? name : null;
   }
 
   private List<String> grouped(List<String> tags) {

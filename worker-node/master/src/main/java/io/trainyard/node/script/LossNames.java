@@ -77,13 +77,13 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
         .filter(best ->
             partOf(best).isEmpty()
                 || losses.stream().map(LossNames::partOf).distinct().count() == 1)
-        .orElse(!heldOut && hasOneAutomaticLoss(names) ? AUTOMATIC_LOSS : null);
+        .orElse(heldOut ? null : onlyAutomaticLoss(names));
   }
 
-  /** A second optimizer shows only after the first one's loss has been logged as the whole. */
-  private static boolean hasOneAutomaticLoss(Collection<String> names) {
-    return names.contains(AUTOMATIC_LOSS)
-        && names.stream().noneMatch(name -> name.startsWith(AUTOMATIC_LOSS + "/"));
+  /** Several optimizers can share one loss, which then has the name of the first. */
+  private static @Nullable String onlyAutomaticLoss(Collection<String> names) {
+    List<String> losses = names.stream().filter(name -> name.startsWith(AUTOMATIC_LOSS)).toList();
+    return losses.size() == 1 ? losses.getFirst() : null;
   }
 
   public static boolean isAutomatic(String name) {

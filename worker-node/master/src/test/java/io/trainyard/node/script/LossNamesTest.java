@@ -26,7 +26,7 @@ class LossNamesTest {
     "auto/loss auto/lr val_loss, auto/loss, val_loss",
     "auto/loss train/mse_loss, train/mse_loss,",
     "auto/loss box_loss cls_loss, auto/loss,",
-    "auto/loss/Generator,,",
+    "auto/loss/Encoder, auto/loss/Encoder,",
     "auto/loss auto/loss/Generator auto/loss/Discriminator,,",
     "mse error,,"
   })

@@ -33,9 +33,9 @@ final class ExitReason {
   private String last = "";
   private boolean ignored;
 
-  /** Keeps the end that {@code trainyard.init} reports. */
+  /** Keeps the last failure that a training reports. Earlier trainings can end after it. */
   synchronized void told(ScriptEnd end) {
-    told = end;
+    told = end.state() == RunState.SUCCEEDED ? told : end;
   }
 
   synchronized void errorLine(String printed) {
@@ -72,7 +72,7 @@ final class ExitReason {
       return new ScriptEnd(RunState.SUCCEEDED, null, code);
     } else if (code == 130 || code == INTERRUPTED_ON_WINDOWS) {
       return new ScriptEnd(RunState.CANCELLED, null, code);
-    } else if (told != null && told.state() != RunState.SUCCEEDED) {
+    } else if (told != null) {
       String reason = told.reason();
       boolean follows = code == 1 && reason != null && CONSEQUENCE.matcher(reason).find();
       return new ScriptEnd(told.state(), follows ? cause().orElse(reason) : reason, code);
