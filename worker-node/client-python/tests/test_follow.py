@@ -94,6 +94,7 @@ def test_the_run_has_the_arguments_the_pace_the_layers_and_the_packages(loops, t
     assert logged(plain, "auto/lr")[0] == (1, 0.1)
     assert all(0 <= share <= 1 for _, share in logged(plain, "auto/data_wait"))
     assert set(plain.network().statistics.layer) == {"0", "1", "2", "3"}
+    assert set(runs["compiled"].network().statistics.layer) >= {"0", "3"}
     assert set(runs["lightning"].network().statistics.layer) == {"body", "head"}
     assert "\ntorch==2." in plain.download("trainyard/packages.txt", tmp_path)[0].read_text()
 

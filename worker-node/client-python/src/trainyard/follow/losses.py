@@ -24,7 +24,7 @@ def divisor(loss: Any) -> float:
         return 0
     other = getattr(node, "_saved_other", None)
     # Reading a tensor would wait for its GPU.
-    if other is None or not getattr(other, "is_cpu", True) or getattr(other, "ndim", 0):
+    if other is None or (hasattr(other, "is_cpu") and (other.ndim or not other.is_cpu)):
         return 0
     number = float(other.item() if hasattr(other, "item") else other)
     return round(1 / number, 3) if number and kind.startswith("Mul") else number

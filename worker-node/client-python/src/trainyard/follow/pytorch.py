@@ -15,7 +15,6 @@ from collections.abc import Callable
 from typing import Any
 
 import torch
-from torch._C._dynamo.eval_frame import set_eval_frame
 from torch.compiler import is_compiling
 from torch.optim.optimizer import register_optimizer_step_post_hook
 
@@ -27,6 +26,8 @@ from .training import Curve, Training
 _PASSES_WITHOUT_STEP = 50
 _MOST_PASSES = 100_000
 _MOST_TRAININGS = 100
+
+_set_compiler = torch._C._dynamo.eval_frame.set_eval_frame
 
 
 class _Follower:
@@ -214,13 +215,13 @@ def _before(owner: Any, name: str, listener: Callable[..., None]) -> None:
             return uncompiled(*arguments, **options)
         if _follower.on:
             # Between the graphs of a compiled function, each new frame would be compiled, too.
-            compiler = set_eval_frame(None)
+            compiler = _set_compiler(None)
             try:
                 listener(*arguments, **options)
             except Exception as error:
                 _follower.stop(error)
             finally:
-                set_eval_frame(compiler)
+                _set_compiler(compiler)
         return original(*arguments, **options)
 
     uncompiled = torch._disable_dynamo(wrapper)
@@ -229,13 +230,13 @@ def _before(owner: Any, name: str, listener: Callable[..., None]) -> None:
 
 def _after_step(optimizer: Any, _arguments: Any, _options: Any) -> None:
     if not is_compiling() and _follower.on:
-        compiler = set_eval_frame(None)
+        compiler = _set_compiler(None)
         try:
             _follower.on_step(optimizer)
         except Exception as error:
             _follower.stop(error)
         finally:
-            set_eval_frame(compiler)
+            _set_compiler(compiler)
 
 
 def _time_batches(iterator: Any) -> None:

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -88,11 +89,11 @@ def _has_account(given: Any) -> bool:
     """Also true if the user has chosen a mode that needs none, or if it cannot be found out."""
     try:
         settings = _wandb.setup().settings
-        chosen = [given if isinstance(given, Mapping) else vars(given or _wandb), vars(settings)]
-        if any(it.get("api_key") or it.get("identity_token_file") for it in chosen):
-            return True
-        if any(it.get("mode") in ("offline", "dryrun", "disabled") for it in chosen):
-            return True
+        chosen = SimpleNamespace(**given) if isinstance(given, Mapping) else given
+        for it in (chosen, settings):
+            has_key = getattr(it, "api_key", None) or getattr(it, "identity_token_file", None)
+            if has_key or getattr(it, "mode", None) in ("offline", "dryrun", "disabled"):
+                return True
         host = urlsplit(settings.base_url).netloc.partition(":")[0]
         files = [os.environ.get("NETRC", ""), *map(os.path.expanduser, ("~/.netrc", "~/_netrc"))]
         hosts = (it for file in files if os.path.isfile(file) for it in netrc.netrc(file).hosts)

@@ -56,7 +56,7 @@ record PseudoTerminal(Pty real, JniNativePty own) implements ScriptLaunch.Termin
         return count;
       }
 
-      /** A command without a controlling terminal has acquired this one, and would be hung up. */
+      // A command without a controlling terminal has acquired this one, and would be hung up.
       @Override
       public void close() throws IOException {
         if (!ended) {

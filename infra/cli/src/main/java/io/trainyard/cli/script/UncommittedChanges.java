@@ -72,7 +72,8 @@ record UncommittedChanges(UnaryOperator<String> known, ScriptMessages messages) 
     boolean cut = diff.length > MAX_BYTES;
     StringBuilder kept = new StringBuilder();
     // Half of a secret might not be recognised.
-    for (String file : FILE.split(cut ? text.substring(0, text.lastIndexOf('\n') + 1) : text)) {
+    String whole = cut ? text.substring(0, text.lastIndexOf('\n') + 1) : text;
+    for (String file : FILE.splitAsStream(whole).toList()) {
       String header = file.lines().findFirst().orElse("");
       if (isKey(header)) {
         kept.append("# Left out, as keys: ")

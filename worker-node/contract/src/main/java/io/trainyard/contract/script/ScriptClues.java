@@ -1,6 +1,7 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.script.ScriptStep.Input;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,7 @@ public record ScriptClues(
       @Nullable String active,
       int items,
       List<Integer> shape,
-      ScriptStep.@Nullable Input input,
+      @Nullable Input input,
       @Nullable String place) {
     public Validation {
       shape = List.copyOf(shape);

@@ -25,7 +25,8 @@ final class MlflowRoutes {
   static final String SOURCE = "mlflow";
 
   private static final Pattern LAUNCHER =
-      Pattern.compile("(?<![\\w=-])(torchrun|torch\\.distributed\\.\\w+|accelerate(\\.commands\\.launch)?|deepspeed|mpirun)(\\.exe)?\\s");
+      Pattern.compile(
+          "(?<![\\w=-])(torchrun|torch\\.distributed\\.\\w+|accelerate(\\.commands\\.launch)?|deepspeed|mpirun)(\\.exe)?\\s");
   private static final Pattern READS =
       Pattern.compile("GET .*|.*/(search|get|list|batchGet|query|metrics)[\\w-]*");
   private static final String TRACES = "traces";
