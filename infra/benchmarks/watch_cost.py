@@ -1,7 +1,6 @@
 """Measures the processor time that `watch` adds to a training of ResNet-18.
 
 Two equal networks take their steps in turns, so that other programs slow both alike.
-With --tiny, it trains a small MLP with and without `watch` in turns, and compares the best times.
 """
 
 import argparse
@@ -29,42 +28,14 @@ class Training:
         self.seconds += time.process_time() - start
 
 
-def tiny_seconds(steps: int, watches: bool) -> list[float]:
-    """The times of the first `steps`, and of as many more."""
-    layers = [torch.nn.Linear(16, 32), torch.nn.ReLU(), torch.nn.Linear(32, 4)]
-    training = Training(torch.nn.Sequential(*layers))
-    rows, labels = torch.randn(32, 16), torch.randint(4, (32,))
-    watcher = Watcher(training.model, training.optimizer, lambda *_: None) if watches else None
-    seconds: list[float] = []
-    for _ in range(2):
-        for _ in range(steps):
-            training.step(rows, labels)
-        seconds.append(training.seconds - sum(seconds))
-    if watcher:
-        watcher.close()
-    return seconds
-
-
-def compare_tiny(steps: int) -> None:
-    rounds = [(tiny_seconds(steps, False), tiny_seconds(steps, True)) for _ in range(9)]
-    for part, name in enumerate(("first", "next")):
-        plain, watched = (min(it[side][part] for it in rounds) for side in (0, 1))
-        added = f"{1000 * (watched - plain):.0f} ms, {watched / plain - 1:.1%}"
-        print(f"The {name} {steps} steps, {plain:.2f} s: watch adds {added}")
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--steps", type=int, default=1000)
     parser.add_argument("--batch-size", type=int, default=32)
     parser.add_argument("--size", type=int, default=32, help="the side of a picture")
-    parser.add_argument("--tiny", action="store_true")
     options = parser.parse_args()
     torch.set_num_threads(1)
     torch.manual_seed(1)
-    if options.tiny:
-        compare_tiny(options.steps)
-        return
     plain = Training(torchvision.models.resnet18(num_classes=10))
     watched = Training(copy.deepcopy(plain.model))
     samples: list[Any] = []

@@ -224,7 +224,11 @@ def test_a_compiled_step_gets_no_further_graphs(reports: Reports) -> None:
 
 
 def test_a_closed_watcher_leaves_nothing_behind() -> None:
-    functions = (nn.Module.train, torch.no_grad.__enter__, torch.autograd._engine_run_backward)
+    functions = (
+        nn.Module.train,
+        torch.no_grad.__enter__,
+        vars(torch.autograd)["_engine_run_backward"],
+    )
     model = Net()
     watcher = Watcher(model, None, lambda *_: None)
     train(model, torch.optim.SGD(model.parameters()))
@@ -236,5 +240,5 @@ def test_a_closed_watcher_leaves_nothing_behind() -> None:
     assert functions == (
         nn.Module.train,
         torch.no_grad.__enter__,
-        torch.autograd._engine_run_backward,
+        vars(torch.autograd)["_engine_run_backward"],
     )
