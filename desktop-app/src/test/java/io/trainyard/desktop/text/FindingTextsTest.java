@@ -42,7 +42,8 @@ class FindingTextsTest {
   @ParameterizedTest
   @EnumSource(names = OF_SCRIPTS, mode = EnumSource.Mode.MATCH_ALL)
   void theFindingOfAScriptHasAGermanText(FindingCode code) {
-    Finding finding = new Finding(code.name(), List.of(1, 1, 1, 1, 1), "Stored.", Remedy.none());
+    Finding finding =
+        new Finding(code.name(), List.of(1, 1, 1, 1, 1, 1, 1), "Stored.", Remedy.none());
 
     assertThat(text(Language.GERMAN, finding))
         .isNotIn("Stored.", text(Language.ENGLISH, finding))
