@@ -14,6 +14,9 @@ from collections.abc import Callable
 from types import ModuleType
 from typing import Any
 
+from ..tracking import origin
+
+_PROCESS = "mlflow.trainyard.process"
 _OF_RUNS = (
     "log_metric",
     "log_param",
@@ -73,6 +76,11 @@ class _Mirror:
 
         @functools.wraps(original)
         def call(client: Any, *args: Any, **kwargs: Any) -> Any:
+            if name == "create_run" and self._is_relay(client):
+                bound = signature.bind(client, *args, **kwargs)
+                tags = bound.arguments.get("tags") or {}
+                bound.arguments["tags"] = {**tags, _PROCESS: origin.process()}
+                args, kwargs = bound.args[1:], bound.kwargs
             result = original(client, *args, **kwargs)
             try:
                 if self._copies(client):
@@ -84,9 +92,11 @@ class _Mirror:
 
         return call
 
+    def _is_relay(self, client: Any) -> bool:
+        return str(client.tracking_uri).rstrip("/") == self._relay
+
     def _copies(self, client: Any) -> bool:
-        own = str(client.tracking_uri).rstrip("/") == self._relay
-        return not (own or self._failed) and os.environ.get("RANK", "0") == "0"
+        return not (self._is_relay(client) or self._failed) and os.environ.get("RANK", "0") == "0"
 
     def _repeat(self, name: str, client: Any, given: dict[str, Any], result: Any) -> None:
         if "synchronous" in given:
@@ -95,6 +105,7 @@ class _Mirror:
             # The relay begins a run for an id that it does not know, whichever process names it.
             tag = importlib.import_module("mlflow.entities").RunTag
             tags = {**result.data.tags, "mlflow.runName": result.info.run_name}
+            tags[_PROCESS] = origin.process()
             pairs = [tag(key, value) for key, value in tags.items() if value is not None]
             self._send("log_batch", run_id=_copy_id(result.info.run_id), tags=pairs)
         elif name in _OF_RUNS:

@@ -9,6 +9,7 @@ import socket
 import subprocess
 import sys
 from pathlib import Path
+from typing import Any
 
 from . import values
 from .values import Json
@@ -22,12 +23,22 @@ def reports() -> bool:
     """False for all ranks but the first, and while a spawned worker imports the script again."""
     if getattr(multiprocessing.current_process(), "_inheriting", False):
         return False
-    distributed = sys.modules.get("torch.distributed")
-    if distributed and distributed.is_available() and distributed.is_initialized():
+    if distributed := _distributed():
         return bool(distributed.get_rank() == 0)
     # Lightning starts its processes without RANK.
     names = ["RANK"] if "RANK" in os.environ else ["LOCAL_RANK", "NODE_RANK"]
     return not any(re.fullmatch(r"[1-9]\d*", os.environ.get(name, "")) for name in names)
+
+
+def process() -> str:
+    """Rank 0 of `torch.multiprocessing.spawn` trains for its parent, which may have the logger."""
+    parent = multiprocessing.parent_process()
+    return str(parent.pid if parent and _distributed() else os.getpid())
+
+
+def _distributed() -> Any:
+    module = sys.modules.get("torch.distributed")
+    return module if module and module.is_available() and module.is_initialized() else None
 
 
 def command() -> list[str]:

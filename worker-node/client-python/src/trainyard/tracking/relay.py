@@ -35,7 +35,7 @@ class Relay:
         self._url = urlsplit(address())
         self._messages = messages
         self._sequence = 0
-        route = "scripts?" + urlencode({"source": source, "process": os.getpid()})
+        route = "scripts?" + urlencode({"source": source, "process": origin.process()})
         request = {"script": {"command": origin.command()}}
         try:
             run = self._send("POST", route, json.dumps(request | labels))

@@ -51,10 +51,16 @@ final class MlflowRoutes {
 
   /** An unknown id is that of a run which the script resumes, or of which it sends a copy. */
   private MlflowRun run(String id, String name) throws IOException {
+    return run(id, name, "");
+  }
+
+  private MlflowRun run(String id, String name, String process) throws IOException {
     String key = ranks ? "" : id;
     MlflowRun run = runs.get(key);
     if (run == null) {
-      run = new MlflowRun(group.claim(SOURCE, "", old -> old.named(name)), ranks, history);
+      run =
+          new MlflowRun(
+              group.claim(SOURCE, ranks ? "" : process, old -> old.named(name)), ranks, history);
       runs.put(key, run);
     }
     run.name(name);
@@ -89,7 +95,7 @@ final class MlflowRoutes {
       case "POST runs/delete-tag" -> each(single, run(id, "")::deleteTag);
       case "POST runs/log-inputs" -> each(request.path("datasets"), run(id, "")::dataset);
       case "POST runs/log-batch" -> {
-        each(request.path("tags"), run(id, nameIn(request))::tag);
+        each(request.path("tags"), run(id, nameIn(request), processIn(request))::tag);
         each(request.path("params"), run(id, "")::param);
         each(request.path("metrics"), logger(id));
       }
@@ -142,9 +148,14 @@ final class MlflowRoutes {
 
   private Object create(JsonNode request) throws IOException {
     String id = ScriptRelay.newSecret();
-    MlflowRun run = run(id, request.path("run_name").asText(nameIn(request)));
+    MlflowRun run = run(id, request.path("run_name").asText(nameIn(request)), processIn(request));
     each(request.path("tags"), run::tag);
     return run.view(id);
+  }
+
+  /** The hooks add this tag, so that scripts which run at the same time keep their own models. */
+  private static String processIn(JsonNode request) {
+    return MlflowRun.tagIn(request, "mlflow.trainyard.process").orElse("");
   }
 
   private static String nameIn(JsonNode request) {

@@ -97,6 +97,20 @@ class ScriptRelayTest {
     assertThat(master.config()).isEqualTo(Map.of("lr", "own", "seed", "0"));
   }
 
+  @Test
+  void scriptsThatUseMlflowAtTheSameTimeKeepTheirOwnModels() throws Exception {
+    String run = "{'run_name':'%s','tags':[{'key':'mlflow.trainyard.process','value':'%<s'}]}";
+    post(MLFLOW + "runs/create", run.formatted("a"));
+    post(MLFLOW + "runs/create", run.formatted("b"));
+    report(claim("model", "a", ""), 1);
+    report(claim("model", "b", ""), 2);
+    finish(DONE);
+
+    assertThat(Stream.of(1, 2).map(master::training))
+        .extracting(it -> it.labels.name(), RecordingSink::points)
+        .containsExactly(tuple("a", List.of("1=1.0")), tuple("b", List.of("2=1.0")));
+  }
+
   private static HttpResponse<String> send(String method, String url, String body)
       throws Exception {
     return HTTP.send(
