@@ -68,7 +68,7 @@ def test_torchrun_makes_one_run_and_rank_0_never_waits_for_the_others(cluster, t
         rank = mesh.get_rank()
         with trainyard.init("two-ranks") as run:
             run.watch(model, optimizer)
-            for _ in range(3):
+            for _ in range(4):
                 optimizer.zero_grad()
                 model(torch.randn(32, 8)).square().mean().backward()
                 optimizer.step()
