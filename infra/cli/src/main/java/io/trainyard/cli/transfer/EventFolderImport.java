@@ -1,5 +1,6 @@
 package io.trainyard.cli.transfer;
 
+import io.trainyard.cli.await.FutureWait;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.TerminalOutput;
@@ -9,15 +10,26 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.system.script.events.EventRun;
 import io.trainyard.system.script.events.EventRuns;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /** Imports all trainings in a folder of TensorBoard's event files, and tells the user of each. */
 record EventFolderImport(CommandContext context, Path root, boolean json) {
+  /** While one run waits for the master, the others decode their files. */
+  private static final int LANES = 3;
+
   /**
    * What {@code --json} prints.
    *
@@ -25,29 +37,46 @@ record EventFolderImport(CommandContext context, Path root, boolean json) {
    */
   record Answer(List<EventImport.Result> runs, List<String> notices) {}
 
-  void run() throws IOException {
+  void run() throws IOException, InterruptedException {
     TerminalOutput terminal = context.terminal();
     TrainyardClient client = context.client();
     Answer answer = new Answer(new ArrayList<>(), new ArrayList<>());
     List<EventRun> runs = find(answer.notices());
     long total = runs.stream().mapToLong(EventRun::bytes).sum();
     AtomicLong done = new AtomicLong();
-    for (EventRun run : runs) {
-      EventImport.Result result;
-      try (var line = new TransferProgressLine(terminal, !json, "Importing", "Finishing ...")) {
-        result =
-            new EventImport(client, run, name(run))
-                .run(bytes -> line.moved(done.addAndGet(bytes), total));
-      }
-      answer.runs().add(result);
-      if (!json) {
-        terminal.print(sentence(result));
-        result.notices().forEach(notice -> terminal.notice("  " + Words.safe(notice)));
+    try (var line = new TransferProgressLine(terminal, !json, "Importing", "Finishing ...")) {
+      for (var work : begin(client, runs, bytes -> line.moved(done.addAndGet(bytes), total))) {
+        EventImport.Result result = FutureWait.await(work);
+        answer.runs().add(result);
+        if (!json) {
+          terminal.redraw("");
+          terminal.print(sentence(result));
+          result.notices().forEach(notice -> terminal.notice("  " + Words.safe(notice)));
+        }
       }
     }
     if (json) {
       terminal.printJson(answer);
     }
+  }
+
+  /** Copies of one training share a lane, because each must find the run of the one before. */
+  private List<CompletableFuture<EventImport.Result>> begin(
+      TrainyardClient client, List<EventRun> runs, LongConsumer progress) {
+    List<ExecutorService> lanes =
+        Stream.generate(() -> Executors.newSingleThreadExecutor(DaemonThreads.named("import")))
+            .limit(LANES)
+            .toList();
+    Map<String, Integer> numbers = new HashMap<>();
+    List<CompletableFuture<EventImport.Result>> imports = new ArrayList<>();
+    for (EventRun run : runs) {
+      int lane = numbers.computeIfAbsent(run.identity(), _ -> numbers.size()) % LANES;
+      imports.add(
+          CompletableFuture.supplyAsync(
+              () -> new EventImport(client, run, name(run)).run(progress), lanes.get(lane)));
+    }
+    lanes.forEach(ExecutorService::shutdown);
+    return imports;
   }
 
   private List<EventRun> find(List<String> notices) throws IOException {

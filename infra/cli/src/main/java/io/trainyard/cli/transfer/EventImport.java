@@ -24,6 +24,7 @@ import io.trainyard.system.file.Digests;
 import io.trainyard.system.script.EventBatches;
 import io.trainyard.system.script.events.EventRun;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +78,7 @@ final class EventImport {
     this.command = List.of("trainyard", "import", Words.safe(events.folder().toString()));
   }
 
-  Result run(LongConsumer progress) throws IOException {
+  Result run(LongConsumer progress) {
     RunView run = findOrBegin();
     boolean present = run.state() == RunState.SUCCEEDED;
     if (present) {
@@ -135,13 +136,15 @@ final class EventImport {
     }
   }
 
-  private void send(String runId, LongConsumer progress) throws IOException {
+  private void send(String runId, LongConsumer progress) {
     ShutdownHook interruption = new ShutdownHook("import", () -> end(runId, RunState.CANCELLED));
     interruption.install();
     try (Poller poller = Poller.onDaemonThread()) {
       storeListing(runId);
       EventBatches.cut(events, batch -> send(runId, batch, poller), notices::add, progress);
       end(runId, RunState.SUCCEEDED);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } finally {
       interruption.close();
     }

@@ -28,7 +28,7 @@ public final class ImportCommand extends ClusterCommand {
   }
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     if (Files.isDirectory(file) || (Files.exists(file) && EventRuns.isEventFile(file))) {
       new EventFolderImport(context, file, json).run();
       return ExitCode.OK;

@@ -102,6 +102,19 @@ class EventImportTest {
   }
 
   @Test
+  void copiesOfATrainingBecomeOneRunAlthoughRunsAreImportedSideBySide() throws IOException {
+    for (String copy : List.of("c", "d", "e")) {
+      Path run = Files.createDirectories(folder.resolve(copy));
+      Files.write(run.resolve("events.out.tfevents.1.host"), FILE);
+    }
+
+    assertThat(importBytes(FILE.length)).as(cluster.err()).isZero();
+
+    assertThat(runs).hasSize(1);
+    assertThat(losses).containsExactly("0.5", "0.25");
+  }
+
+  @Test
   void aHalfWrittenFileGivesWhatItHasAndIsReplacedOnceItHasGrown() throws IOException {
     assertThat(importBytes(FILE.length - 3)).isZero();
     assertThat(cluster.err()).contains("ends in the middle of an event");
