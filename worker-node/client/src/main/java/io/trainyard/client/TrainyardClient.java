@@ -95,6 +95,10 @@ public final class TrainyardClient {
     return new ScriptsClient(calls, timer);
   }
 
+  public SeriesClient series() {
+    return new SeriesClient(calls);
+  }
+
   public SearchesClient searches() {
     return new SearchesClient(calls, timer);
   }

@@ -45,6 +45,7 @@ import io.trainyard.node.script.ScriptTracker;
 import io.trainyard.node.script.StoredScriptTelemetry;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.HealthProbe;
+import io.trainyard.node.service.Series;
 import io.trainyard.node.service.Workers;
 import io.trainyard.node.team.Actions;
 import io.trainyard.node.team.People;
@@ -111,6 +112,7 @@ final class MasterNode {
     shared.startJournal();
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
     MasterHistory history = stores.history(archiver);
+    Series series = stores.startSeries(history);
 
     WeightsService encoders = stores.encoders();
     DemandSignal demand =
@@ -199,7 +201,8 @@ final class MasterNode {
                 scripts,
                 telemetry,
                 shared.blobs(),
-                new ScriptArchives(shared.blobs(), storage, shared.clock())));
+                new ScriptArchives(shared.blobs(), storage, shared.clock())),
+            series);
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
     startMonitor(monitor, health, workers);

@@ -22,6 +22,7 @@ import io.trainyard.node.dataset.stored.VersionChains;
 import io.trainyard.node.history.CompleteHistories;
 import io.trainyard.node.history.HistorySink;
 import io.trainyard.node.history.SampledMetrics;
+import io.trainyard.node.history.SeriesService;
 import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.lookup.NotFound;
 import io.trainyard.node.master.ModelService;
@@ -46,6 +47,7 @@ import io.trainyard.node.recovery.RecoveryService;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Recovery;
+import io.trainyard.node.service.Series;
 import io.trainyard.node.team.People;
 import io.trainyard.node.team.RememberedTokens;
 import io.trainyard.node.team.StorageLimit;
@@ -318,6 +320,10 @@ final class MasterStores {
         .map(manifest ->
             new StoredItems(
                 manifest, blob -> Checksums.toArray(shared.blobs().readRaw(blob).orElseThrow())));
+  }
+
+  Series startSeries(MasterHistory history) {
+    return new SeriesService(history.samples());
   }
 
   MasterHistory history(TelemetryArchiver archiver) {

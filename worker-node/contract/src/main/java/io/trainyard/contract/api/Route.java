@@ -80,6 +80,7 @@ public enum Route {
   SCRIPT_TRAINING("POST", "/api/v1/runs/{run}/trainings", OWNER, MASTER, storing()),
   SCRIPT_END("POST", "/api/v1/runs/{run}/end", OWNER, MASTER),
   RUN_SERIES("GET", "/api/v1/runs/{run}/series", VIEWER, MASTER),
+  SERIES("GET", "/api/v1/series", VIEWER, MASTER, references("run")),
   RUN_MEDIA("GET", "/api/v1/runs/{run}/media", VIEWER, MASTER),
   RUN_MEDIA_STEP("GET", "/api/v1/runs/{run}/media/step", VIEWER, MASTER),
   SCRIPT_FILE("GET", "/api/v1/runs/{run}/file", VIEWER, MASTER),

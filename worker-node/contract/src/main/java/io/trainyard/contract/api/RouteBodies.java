@@ -79,6 +79,7 @@ import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.contract.telemetry.RunSeries;
+import io.trainyard.contract.telemetry.SeriesPage;
 import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenList;
 import io.trainyard.contract.token.TokenRequest;
@@ -161,6 +162,7 @@ public final class RouteBodies {
       case SCRIPT_ARCHIVE, SCRIPT_ARCHIVE_STORE -> Optional.of(ScriptArchive.class);
       case SCRIPT_BATCHES -> Optional.of(ScriptReceipt.class);
       case RUN_SERIES -> Optional.of(RunSeries.class);
+      case SERIES -> Optional.of(SeriesPage.class);
       case RUN_MEDIA -> Optional.of(RunMedia.class);
       case RUN_MEDIA_STEP -> Optional.of(ScriptMediaList.class);
       case SCRIPT_FILE_STORE -> Optional.of(ScriptFile.class);

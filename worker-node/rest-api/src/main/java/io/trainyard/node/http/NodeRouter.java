@@ -23,6 +23,7 @@ import io.trainyard.node.http.route.RunMetricsRoute;
 import io.trainyard.node.http.route.RunRoutes;
 import io.trainyard.node.http.route.ScriptRoutes;
 import io.trainyard.node.http.route.SearchRoutes;
+import io.trainyard.node.http.route.SeriesRoute;
 import io.trainyard.node.http.route.SingleItemPredictRoutes;
 import io.trainyard.node.http.security.AccessFilter;
 import io.trainyard.node.http.security.ServerAccessToken;
@@ -138,6 +139,7 @@ record NodeRouter(
                 .toList();
     new RunRoutes(master.runs()).addTo(handlers, executors.shortCalls());
     new RunMetricsRoute(master.runs(), executors.histories(), limits, version).addTo(handlers);
+    new SeriesRoute(master.series(), master.runs(), executors.histories(), limits).addTo(handlers);
     new SearchRoutes(master.searches()).addTo(handlers, executors.shortCalls());
     new DatasetRoutes(master.datasets(), master.assessments()).addTo(handlers, executors);
     new ModelRoutes(master.models(), master.transfers(), executors, limits, version)

@@ -16,6 +16,7 @@ import io.trainyard.node.service.Recovery;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
 import io.trainyard.node.service.Searches;
+import io.trainyard.node.service.Series;
 import io.trainyard.node.service.Storage;
 import io.trainyard.node.service.Tokens;
 import io.trainyard.node.service.Uploads;
@@ -51,7 +52,8 @@ public sealed interface NodeServices {
       Permissions permissions,
       Monitoring monitoring,
       Storage storage,
-      Scripts scripts)
+      Scripts scripts,
+      Series series)
       implements NodeServices {}
 
   /** The services of a worker. It forwards all other requests to a master. */

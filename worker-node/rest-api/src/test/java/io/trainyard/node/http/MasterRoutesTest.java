@@ -48,6 +48,7 @@ class MasterRoutesTest extends MasterRoutesFixture {
     String query =
         switch (route) {
           case SCRIPT_FILE_STORE -> "?name=a.pt";
+          case SERIES -> "?run=cnn&name=loss";
           case RUN_MEDIA_STEP -> "?name=samples&step=200";
           default -> "";
         };

@@ -148,7 +148,8 @@ final class TestWebServer implements AutoCloseable {
                 new FakeUploads(fakeBackend)),
             new FakeClusterServices.FakeMonitoring(fakeBackend),
             new FakeClusterServices.FakeStorage(fakeBackend),
-            new FakeScripts(fakeBackend));
+            new FakeScripts(fakeBackend),
+            new FakeSeries(fakeBackend));
   }
 
   private static String readHeader(Path home) {

@@ -161,6 +161,9 @@ final class JsonSchemas {
     if (type == byte[].class) {
       return simple("string", "byte");
     }
+    if (type == double[].class) {
+      return simple("array", null).set("items", simple("number", "double"));
+    }
     if (type == Instant.class) {
       return simple("string", "date-time");
     }

@@ -221,6 +221,40 @@ routes:
         schema: {type: integer, minimum: 10, maximum: 1000, default: 1000}
     errors: [CASSANDRA_UNAVAILABLE]
 
+  SERIES:
+    summary: Get one metric of several runs
+    description: >-
+      Returns the logged values in a range of the x axis, and one neighbour beyond each end. If they
+      are more than `points`, it keeps the lowest and the highest of each group of neighbours, and
+      `exact` is false. Runs that lack the metric are left out. With `Accept: text/csv`, the answer
+      has every value in the range, in the columns `run`, `step`, `time`, `value`, and `x` if that
+      is a metric.
+    query:
+      - name: run
+        description: The id or name of a run. Give it 1 to 50 times.
+        schema: {type: array, items: {type: string}}
+      - name: name
+        description: The name of the metric.
+        schema: {type: string}
+      - name: x
+        description: >-
+          `step`, `time` or `metric:NAME`. The time is in seconds since the first value of the run,
+          without the pauses between attempts. A metric gives its value at the same step, or else
+          at the nearest earlier one.
+        schema: {type: string, default: step}
+      - name: from
+        description: The lowest x.
+        schema: {type: number}
+      - name: to
+        description: The highest x.
+        schema: {type: number}
+      - name: points
+        description: The most points of each run.
+        schema: {type: integer, minimum: 10, maximum: 10000, default: 1000}
+    response:
+      csv: true
+    errors: [RUN_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
   RUN_METRICS:
     summary: Show a run's metrics
     description: >-
