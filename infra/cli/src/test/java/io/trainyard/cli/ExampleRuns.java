@@ -70,6 +70,8 @@ public final class ExampleRuns {
         null,
         null,
         null,
+        /* project= */ null,
+        Map.of(),
         new TrainingWork(
             run.training().model(),
             run.training().dataset(),
@@ -143,6 +145,8 @@ public final class ExampleRuns {
         null,
         null,
         null,
+        /* project= */ null,
+        Map.of(),
         new TrainingWork(
             plain.training().model(),
             plain.training().dataset(),
@@ -191,6 +195,8 @@ public final class ExampleRuns {
         null,
         null,
         null,
+        /* project= */ null,
+        Map.of(),
         new TrainingWork(
             ModelType.CNN,
             "mnist",

@@ -20,6 +20,7 @@ import io.trainyard.desktop.page.SampleRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,8 @@ final class ExampleRun {
         null,
         null,
         null,
+        /* project= */ null,
+        Map.of(),
         new TrainingWork(
             ModelType.CNN,
             "mnist",

@@ -336,6 +336,8 @@ final class FakeModelApi extends ModelApi {
         null,
         null,
         null,
+        /* project= */ null,
+        Map.of(),
         new TrainingWork(
             kind,
             "mnist",

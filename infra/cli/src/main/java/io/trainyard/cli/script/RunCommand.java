@@ -33,6 +33,12 @@ public final class RunCommand extends ClusterCommand {
       descriptionKey = "train-options.tags")
   private @Nullable List<String> tags;
 
+  @Option(
+      names = "--project",
+      paramLabel = "NAME",
+      description = "The run's project. Default: the name of this folder.")
+  private @Nullable String project;
+
   @Option(names = "--no-auto")
   private boolean noAuto;
 
@@ -73,8 +79,10 @@ public final class RunCommand extends ClusterCommand {
 
   private ScriptRequest request(@Nullable ScriptJob job) {
     String computer = ComputerName.ofThisComputer(context.terminal().console().environment());
-    String commit = Git.commit(Path.of("").toAbsolutePath()).orElse(null);
-    return UsageException.ifRefused(
-        () -> new ScriptRequest(new ScriptSpec(command, computer, commit, job), name, tags));
+    Path folder = Path.of("").toAbsolutePath();
+    String commit = Git.commit(folder).orElse(null);
+    String chosen = project == null ? ScriptSpec.projectOf(folder) : project;
+    return UsageException.ifRefused(() ->
+        new ScriptRequest(new ScriptSpec(command, computer, commit, job, chosen), name, tags));
   }
 }

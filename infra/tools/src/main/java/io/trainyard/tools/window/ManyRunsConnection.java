@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -77,6 +78,8 @@ final class ManyRunsConnection implements ClusterConnection {
         null,
         null,
         null,
+        /* project= */ null,
+        Map.of(),
         TrainingWork.of(model, dataset, Hyperparameters.defaultsOf(model)));
   }
 

@@ -226,8 +226,8 @@ public sealed interface JournalEvent {
   record PriorityChanged(String runId, int priority) implements RunEvent {}
 
   /**
-   * A user changes the run's name, tags, notes, archived flag or the threshold of its model. Null
-   * leaves a value unchanged.
+   * A user changes the run's name, tags, notes, project, archived flag or the threshold of its
+   * model. Null leaves a value unchanged.
    *
    * @param estimate of the model with this threshold; null before 0.5.0
    */
@@ -239,18 +239,19 @@ public sealed interface JournalEvent {
       @Nullable String notes,
       @Nullable Boolean archived,
       @Nullable Double threshold,
-      @Nullable Estimate estimate)
+      @Nullable Estimate estimate,
+      @Nullable String project)
       implements RunEvent {
     public Annotated {
       tags = tags == null ? null : List.copyOf(tags);
     }
 
     public Annotated withEstimate(@Nullable Estimate measured) {
-      return new Annotated(runId, name, tags, notes, archived, threshold, measured);
+      return new Annotated(runId, name, tags, notes, archived, threshold, measured, project);
     }
 
     public static Annotated ofThreshold(String runId, double threshold) {
-      return new Annotated(runId, null, null, null, null, threshold, null);
+      return new Annotated(runId, null, null, null, null, threshold, null, null);
     }
   }
 

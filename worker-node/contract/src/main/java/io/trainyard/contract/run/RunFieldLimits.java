@@ -29,6 +29,11 @@ public final class RunFieldLimits {
     return given.strip();
   }
 
+  /** Checks the name of a project and removes surrounding spaces. */
+  public static String project(String given) {
+    return line("project", given, MAX_NAME_LENGTH);
+  }
+
   static List<String> tags(List<String> given) {
     if (given.size() > MAX_TAGS) {
       throw refused("tags", "A run has at most " + MAX_TAGS + " tags.");

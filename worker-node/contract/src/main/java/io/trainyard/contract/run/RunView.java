@@ -7,8 +7,10 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.Trial;
+import io.trainyard.contract.telemetry.MetricRange;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * @param codedReason the same as {@code reason}, for other languages; null if only the sentence
  *     explains the state
  * @param submittedBy the name of a person; null for the host
+ * @param project the one that a user chose, or else the name of the script's folder or of the
+ *     dataset; exports leave the latter out
+ * @param metrics the last, lowest and highest value of each metric; empty until the master has read
+ *     them
  * @param work in JSON, its fields stand beside the others
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -55,6 +61,8 @@ public record RunView(
     @Nullable Trial trial,
     @Nullable CodedReason codedReason,
     @Nullable String submittedBy,
+    @Nullable String project,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, MetricRange> metrics,
     @JsonUnwrapped RunWork work) {
   public RunView {
     // An empty name or note removes the old one.
@@ -62,6 +70,37 @@ public record RunView(
     notes = notes == null || notes.isEmpty() ? null : notes;
     tags = List.copyOf(tags);
     attempts = List.copyOf(attempts);
+    metrics = metrics == null ? Map.of() : Map.copyOf(metrics);
+  }
+
+  /** Returns a copy with what the journal does not have. */
+  public RunView with(@Nullable String ofProject, Map<String, MetricRange> ranges) {
+    return new RunView(
+        runId,
+        name,
+        state,
+        since,
+        reason,
+        tags,
+        notes,
+        archived,
+        priority,
+        parent,
+        attempt,
+        losses,
+        worker,
+        submittedAt,
+        startedAt,
+        endedAt,
+        error,
+        attempts,
+        origin,
+        trial,
+        codedReason,
+        submittedBy,
+        ofProject,
+        ranges,
+        work);
   }
 
   public Optional<TrainingWork> asTraining() {

@@ -2,6 +2,8 @@ package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.RunFieldLimits;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -15,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param computer on which it was started or queued
  * @param commit of its git repository, with "-dirty" after it if files have changed
  * @param job null unless the cluster is to run it
+ * @param project by default the name of its folder; null if that is not known
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ScriptSpec(
     List<String> command,
     @Nullable String computer,
     @Nullable String commit,
-    @Nullable ScriptJob job) {
+    @Nullable ScriptJob job,
+    @Nullable String project) {
   private static final int MAX_COMMAND_LENGTH = 16_000;
   private static final int MAX_TITLE_LENGTH = 60;
   private static final Pattern PLAIN_WORD = Pattern.compile("[^\\s\"']+");
@@ -43,6 +47,34 @@ public record ScriptSpec(
         "commit",
         "The commit must be a hash.");
     command = List.copyOf(command);
+    project = project == null ? null : RunFieldLimits.project(project);
+  }
+
+  /** A script without a project. */
+  public ScriptSpec(
+      List<String> command,
+      @Nullable String computer,
+      @Nullable String commit,
+      @Nullable ScriptJob job) {
+    this(command, computer, commit, job, null);
+  }
+
+  /** The default project of the scripts in a folder: its name, or null if that cannot be one. */
+  public static @Nullable String projectOf(Path folder) {
+    String name = Words.printable(Objects.toString(folder.getFileName(), "")).strip();
+    return name.isEmpty() || name.length() > RunFieldLimits.MAX_NAME_LENGTH ? null : name;
+  }
+
+  public ScriptSpec withCommand(List<String> other) {
+    return new ScriptSpec(other, computer, commit, job, project);
+  }
+
+  public ScriptSpec withComputer(@Nullable String other) {
+    return new ScriptSpec(command, other, commit, job, project);
+  }
+
+  public ScriptSpec withJob(@Nullable ScriptJob other) {
+    return new ScriptSpec(command, computer, commit, other, project);
   }
 
   /** Returns it as everyone may see it. */
@@ -50,8 +82,8 @@ public record ScriptSpec(
     List<String> words = Secrets.masked(command);
     // A mask can be longer than its secret.
     boolean fits = String.join(" ", words).length() <= MAX_COMMAND_LENGTH;
-    return new ScriptSpec(
-        fits ? words : List.of(Secrets.MASK), computer, commit, job == null ? null : job.masked());
+    return withCommand(fits ? words : List.of(Secrets.MASK))
+        .withJob(job == null ? null : job.masked());
   }
 
   /** The name of its Python file, or else of its program, such as "train.py". */

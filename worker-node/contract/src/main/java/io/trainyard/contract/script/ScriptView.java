@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The part of a run that only that of a script has.
  *
  * @param spec without its secrets
- * @param config its settings; empty in a list of runs, as are the files
+ * @param config its settings, without their secrets
+ * @param files empty in a list of runs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ScriptView(
@@ -37,6 +38,13 @@ public record ScriptView(
     return new ScriptView(spec, config, newer, files, exitCode, unsent);
   }
 
+  /** Adds these settings, with their secrets masked. They replace those of the same names. */
+  public ScriptView withConfig(Map<String, String> added) {
+    Map<String, String> all = new TreeMap<>(config);
+    all.putAll(Secrets.masked(added));
+    return new ScriptView(spec, all, summary, files, exitCode, unsent);
+  }
+
   /** Returns what a list of runs needs. */
   public ScriptView brief() {
     Map<String, Double> first = new LinkedHashMap<>();
@@ -45,7 +53,7 @@ public record ScriptView(
         .forEach(value -> first.put(value.getKey(), value.getValue()));
     return new ScriptView(
         spec,
-        Map.of(),
+        config,
         new ScriptSummary(summary.step(), first, summary.loss(), summary.findings()),
         List.of(),
         exitCode,

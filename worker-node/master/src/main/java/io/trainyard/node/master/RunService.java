@@ -237,6 +237,7 @@ public record RunService(
             request.notes(),
             request.archived(),
             null,
+            null,
             null));
   }
 

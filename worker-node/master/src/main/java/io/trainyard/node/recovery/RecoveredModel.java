@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -78,6 +79,8 @@ record RecoveredModel(
         /* trial= */ null,
         /* codedReason= */ null,
         /* submittedBy= */ null,
+        /* project= */ null,
+        Map.of(),
         new TrainingWork(
             provenance.model(),
             provenance.datasetId(),

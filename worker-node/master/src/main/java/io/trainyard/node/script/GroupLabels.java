@@ -20,9 +20,7 @@ record GroupLabels(Run first) {
     ScriptSpec own = Objects.requireNonNull(first.script()).spec();
     String computer = first.lastAttempt().orElseThrow().worker();
     return new ScriptRequest(
-        new ScriptSpec(own.command(), computer, own.commit(), null),
-        null,
-        grouped(first.spec().tags()));
+        own.withComputer(computer).withJob(null), null, grouped(first.spec().tags()));
   }
 
   /** Returns empty if the run has these labels already. */

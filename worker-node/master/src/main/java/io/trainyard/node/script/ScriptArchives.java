@@ -112,10 +112,7 @@ public final class ScriptArchives {
     }
     ScriptJob sized =
         new ScriptJob(job.folder(), job.data(), job.gpus(), job.dataPath(), bytes, job.env());
-    return new ScriptRequest(
-        new ScriptSpec(spec.command(), spec.computer(), spec.commit(), sized),
-        request.name(),
-        request.tags());
+    return new ScriptRequest(spec.withJob(sized), request.name(), request.tags());
   }
 
   private Stream<ScriptArchive> recent(@Nullable String person) {

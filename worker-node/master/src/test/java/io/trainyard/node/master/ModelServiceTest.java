@@ -151,11 +151,11 @@ class ModelServiceTest {
   void findsAModelByTheNameOfItsRunUnlessTwoShareIt() {
     scenario.submitted("waits");
     for (String run : List.of("run-a", "waits")) {
-      scenario.then(new Annotated(run, "first try", null, null, null, null, null));
+      scenario.then(new Annotated(run, "first try", null, null, null, null, null, null));
     }
     assertThat(service.find("first try").runId()).isEqualTo("run-a");
 
-    scenario.then(new Annotated("run-b", "first try", null, null, null, null, null));
+    scenario.then(new Annotated("run-b", "first try", null, null, null, null, null, null));
     assertRefused(
         () -> service.find("first try"),
         ErrorCode.INVALID_REQUEST,

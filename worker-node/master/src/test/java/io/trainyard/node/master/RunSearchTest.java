@@ -29,9 +29,9 @@ class RunSearchTest {
     Owner owner = scenario.worker("worker-1");
     scenario.running("done", owner).then(new Succeeded("done", 1, owner, RunScenario.result()));
     scenario.submitted("first").submitted("second").submitted("old");
-    scenario.then(new Annotated("old", "Night Two", List.of("slow"), null, true, null, null));
+    scenario.then(new Annotated("old", "Night Two", List.of("slow"), null, true, null, null, null));
     scenario.then(
-        new Annotated("second", "night one", List.of("slow", "x"), null, null, null, null));
+        new Annotated("second", "night one", List.of("slow", "x"), null, null, null, null, null));
     scenario.then(new PriorityChanged("second", 3));
   }
 

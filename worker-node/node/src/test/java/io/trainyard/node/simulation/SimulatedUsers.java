@@ -207,7 +207,7 @@ final class SimulatedUsers {
       case 9 -> new SteerRequested(runId, SteerKey.EPOCHS, 1 + random.nextInt(5));
       case 10 -> new Removed(runId);
       case 11 -> new PriorityChanged(runId, random.nextInt(5) - 2);
-      default -> new Annotated(runId, null, List.of("tag"), "note", null, null, null);
+      default -> new Annotated(runId, null, List.of("tag"), "note", null, null, null, null);
     };
   }
 

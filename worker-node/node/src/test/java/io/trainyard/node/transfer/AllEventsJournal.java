@@ -113,7 +113,7 @@ public final class AllEventsJournal {
         new PauseRequested("b", null),
         new ResumeRequested("b", null),
         new PriorityChanged("b", 7),
-        new Annotated("b", "name", List.of("tag"), "two\nlines", false, null, null),
+        new Annotated("b", "name", List.of("tag"), "two\nlines", false, null, null, null),
         Submitted.of("gone", RunScenario.spec(), "hash-gone"),
         new CancelRequested("gone", null, null),
         new Removed("gone"),

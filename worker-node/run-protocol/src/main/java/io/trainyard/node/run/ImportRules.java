@@ -76,7 +76,13 @@ final class ImportRules {
         submission,
         new RunStatus(end, view.since(), view.reason()),
         new RunAnnotations(
-            view.name(), view.tags(), view.notes(), view.archived(), event.run().threshold(), null),
+            view.name(),
+            view.tags(),
+            view.notes(),
+            view.archived(),
+            event.run().threshold(),
+            null,
+            view.project()),
         view.priority(),
         view.datasetId(),
         attempts,
@@ -95,7 +101,7 @@ final class ImportRules {
     }
     ScriptSpec spec = script.spec();
     return new ScriptView(
-        new ScriptSpec(spec.command(), spec.computer(), spec.commit(), null).masked(),
+        spec.withJob(null).masked(),
         Secrets.masked(script.config()),
         script.summary(),
         script.files(),

@@ -48,7 +48,7 @@ public record Run(
 
     RunAnnotations annotations =
         new RunAnnotations(
-            submission.spec().name(), submission.spec().tags(), null, false, null, null);
+            submission.spec().name(), submission.spec().tags(), null, false, null, null, null);
     return new Run(
         submission,
         status,
@@ -158,6 +158,14 @@ public record Run(
 
   public @Nullable RunError error() {
     return phase() instanceof RunPhase.Failed failed ? failed.error() : null;
+  }
+
+  /** The project that a user has chosen, or else that of its script; null without both. */
+  public @Nullable String project() {
+    String chosen = annotations.project();
+    return chosen != null && !chosen.isEmpty()
+        ? chosen
+        : script == null ? null : script.spec().project();
   }
 
   public boolean hasModel() {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param threshold the {@link Threshold} of its model; null if there is none
  * @param estimate of the model with that threshold; null until that is measured
+ * @param project null or empty unless a user has moved the run
  */
 public record RunAnnotations(
     @Nullable String name,
@@ -19,7 +20,8 @@ public record RunAnnotations(
     @Nullable String notes,
     boolean archived,
     @Nullable Double threshold,
-    @Nullable Estimate estimate) {
+    @Nullable Estimate estimate,
+    @Nullable String project) {
   public RunAnnotations {
     tags = List.copyOf(tags);
   }
@@ -38,7 +40,8 @@ public record RunAnnotations(
         event.notes() == null ? notes : event.notes(),
         event.archived() == null ? archived : event.archived(),
         threshold(event.threshold()),
-        event.threshold() == null ? estimate : event.estimate());
+        event.threshold() == null ? estimate : event.estimate(),
+        event.project() == null ? project : event.project());
   }
 
   private @Nullable Double threshold(@Nullable Double wanted) {

@@ -15,6 +15,7 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.script.ScriptView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts runs to the views that REST and event streams return. */
@@ -88,6 +89,8 @@ public final class RunViews {
         run.submission().trial(),
         explained.coded(),
         run.spec().submittedBy(),
+        run.project(),
+        Map.of(),
         work(run, progress, detail));
   }
 

@@ -244,11 +244,11 @@ class RequestRulesTest {
             new PriorityChanged("a", 3))) {
       assertRejected(event);
     }
-    scenario.then(new Annotated("a", "best", List.of("keep"), null, true, null, null));
-    scenario.then(new Annotated("a", null, null, "of all", null, null, null));
+    scenario.then(new Annotated("a", "best", List.of("keep"), null, true, null, null, null));
+    scenario.then(new Annotated("a", null, null, "of all", null, null, null, null));
 
     assertThat(scenario.run("a").annotations())
-        .isEqualTo(new RunAnnotations("best", List.of("keep"), "of all", true, null, null));
+        .isEqualTo(new RunAnnotations("best", List.of("keep"), "of all", true, null, null, null));
     assertThat(scenario.run("a").state()).isEqualTo(RunState.SUCCEEDED);
   }
 

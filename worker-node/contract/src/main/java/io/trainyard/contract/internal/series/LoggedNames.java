@@ -21,6 +21,21 @@ public final class LoggedNames {
   /** Lightning logs a metric twice, with these endings. */
   private static final Set<String> INTERVALS = Set.of("step", "epoch");
 
+  private static final Set<String> COSTS =
+      Set.of(
+          "loss",
+          "error",
+          "err",
+          "mae",
+          "mse",
+          "rmse",
+          "perplexity",
+          "ppl",
+          "nll",
+          "wer",
+          "cer",
+          "fid");
+
   private LoggedNames() {}
 
   public static List<String> words(String name) {
@@ -34,6 +49,11 @@ public final class LoggedNames {
   /** Whether it is measured on items that the script does not train on. */
   public static boolean isHeldOut(String name) {
     return words(name).stream().anyMatch(HELD_OUT::contains);
+  }
+
+  /** Whether the name is that of a loss or an error. Other metrics count as better when higher. */
+  public static boolean lowerIsBetter(String name) {
+    return words(name).stream().anyMatch(COSTS::contains);
   }
 
   /** What is measured: "loss" for both "train/loss" and "val_loss_epoch". */

@@ -307,10 +307,10 @@ class TablePredictionTest {
 
     scenario.then(
         new Annotated(
-            "run-a", null, null, null, null, even.get(0).index() == 0 ? 0.001 : 0.999, null));
+            "run-a", null, null, null, null, even.get(0).index() == 0 ? 0.001 : 0.999, null, null));
     assertThat(classes(row)).containsExactly(even.get(1), even.get(0));
 
-    scenario.then(new Annotated("run-a", null, null, null, null, Threshold.EVEN, null));
+    scenario.then(new Annotated("run-a", null, null, null, null, Threshold.EVEN, null, null));
     assertThat(classes(row)).isEqualTo(even);
   }
 
