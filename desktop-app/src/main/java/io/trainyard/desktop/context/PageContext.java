@@ -7,6 +7,7 @@ import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.live.LiveFeeds;
 import io.trainyard.desktop.preferences.DesktopSettingsStore;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param notifications shows notifications
  * @param navigation opens other pages
  * @param clock the current time; fixed in tests
+ * @param computer the one on which the window runs
  */
 public record PageContext(
     ClusterConnection connection,
@@ -41,7 +43,8 @@ public record PageContext(
     ActiveTheme activeTheme,
     UserNotifications notifications,
     Navigation navigation,
-    Clock clock) {
+    Clock clock,
+    LocalComputer computer) {
 
   /** Returns the REST client, whose calls block. It is for view models, not for views. */
   public TrainyardClient client() {

@@ -89,7 +89,8 @@ final class WindowContent implements Navigation, AutoCloseable {
             session.activeTheme(),
             notifications,
             this,
-            session.clock());
+            session.clock(),
+            session.localCluster().computer());
     access = context.access();
     pages =
         new Pages(

@@ -5,6 +5,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.LocalChange;
+import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.context.Navigation;
 import io.trainyard.desktop.context.PageContext;
@@ -23,6 +24,7 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -59,7 +61,12 @@ public final class FakeWindow implements LiveFeeds, UserNotifications, Navigatio
         new ActiveTheme(Theme.DARK),
         this,
         this,
-        Clock.systemUTC());
+        Clock.systemUTC(),
+        computer(folder));
+  }
+
+  public static LocalComputer computer(Path home) {
+    return new LocalComputer(new TrainyardHome(home), System.getenv(), _ -> {});
   }
 
   /** For a view that asks no cluster. */

@@ -182,7 +182,8 @@ class WelcomePanelTest {
             usual.activeTheme(),
             window,
             window,
-            new SetClock());
+            new SetClock(),
+            usual.computer());
     TrainyardHome home = TrainyardHome.open(folder);
     return WindowThread.get(() -> {
       WelcomePanel welcome =

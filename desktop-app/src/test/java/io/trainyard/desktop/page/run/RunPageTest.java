@@ -23,6 +23,7 @@ import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.context.UserNotifications;
 import io.trainyard.desktop.context.UserNotifications.Notification;
 import io.trainyard.desktop.live.RunFeedFactory;
+import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.preferences.DesktopSettingsStore;
 import io.trainyard.desktop.task.TaskRunner;
@@ -319,7 +320,8 @@ class RunPageTest {
         new ActiveTheme(Theme.DARK),
         window,
         window,
-        Clock.systemUTC());
+        Clock.systemUTC(),
+        FakeWindow.computer(folder));
   }
 
   private static <T> T onWindow(Callable<T> work) throws Exception {

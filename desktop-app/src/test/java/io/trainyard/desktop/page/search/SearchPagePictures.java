@@ -92,7 +92,8 @@ final class SearchPagePictures {
         new ActiveTheme(theme),
         window,
         window,
-        Clock.fixed(ExampleSearches.NOW, ZoneOffset.UTC));
+        Clock.fixed(ExampleSearches.NOW, ZoneOffset.UTC),
+        FakeWindow.computer(folder));
   }
 
   /** As much room around the page as in the window. */

@@ -7,6 +7,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.Secrets;
+import io.trainyard.localcluster.script.UncommittedChanges;
 import io.trainyard.system.file.Digests;
 import io.trainyard.system.script.BundledClient;
 import io.trainyard.system.script.ScriptHost;
@@ -39,7 +40,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
   int run(ScriptRequest request, Map<String, String> variables)
       throws IOException, InterruptedException {
     List<String> command = request.script().command();
-    var uncommitted = new UncommittedChanges(Secrets.hiding(command, Map.of()), messages);
+    var uncommitted = new UncommittedChanges(Secrets.hiding(command, Map.of()), messages::say);
     // Neither needs the cluster, so they overlap with the search for it.
     Executor meanwhile = DaemonThreads.perTask("script-preparation");
     var changes = CompletableFuture.supplyAsync(() -> uncommitted.in(FOLDER), meanwhile);

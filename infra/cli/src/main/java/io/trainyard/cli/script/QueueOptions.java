@@ -1,13 +1,13 @@
 package io.trainyard.cli.script;
 
 import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
-import io.trainyard.contract.script.Secrets;
-import io.trainyard.system.file.PatientFiles;
-import java.io.File;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.localcluster.script.NotSentException;
+import io.trainyard.localcluster.script.ScriptUpload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,14 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code trainyard run --queue}, and the sending of what they name. */
-final class QueueOptions {
-  @Option(names = "--queue")
-  boolean wanted;
-
-  @Option(names = "--detach", descriptionKey = "follow-options.detach")
-  boolean detach;
-
+/** The options of a command that queues a script, and the sending of what they name. */
+public final class QueueOptions {
   @Option(names = "--gpus", paramLabel = "N")
   private int gpus;
 
@@ -35,10 +29,13 @@ final class QueueOptions {
   @Option(names = "--env", paramLabel = "NAME[=VALUE]")
   private List<String> env = new ArrayList<>();
 
-  void check() {
-    if (!wanted && (detach || gpus != 0 || data != null || !env.isEmpty())) {
-      throw new UsageException("--gpus, --data, --env and --detach need --queue.");
-    } else if (gpus < 0 || gpus > ScriptLimits.MAX_GPUS) {
+  /** Whether one of the options was given. */
+  public boolean isUsed() {
+    return gpus != 0 || data != null || !env.isEmpty();
+  }
+
+  public void check() {
+    if (gpus < 0 || gpus > ScriptLimits.MAX_GPUS) {
       throw new UsageException("--gpus must be from 0 to " + ScriptLimits.MAX_GPUS + ".");
     } else if (data != null && !Files.isDirectory(data)) {
       throw new UsageException("--data needs a folder, and " + data + " is not one.");
@@ -46,27 +43,22 @@ final class QueueOptions {
   }
 
   /** Checks both folders before it starts the cluster or sends anything. */
-  ScriptJob send(
+  public ScriptSpec send(
       Path folder, List<String> command, Map<String, String> further, QueuedScript output)
       throws IOException {
-    Path given = data == null ? null : folder.resolve(data).normalize();
-    Map<String, String> environment = output.context().terminal().console().environment();
-    Map<String, String> variables = new HashMap<>(variables(env, environment));
+    var console = output.context().terminal().console();
+    Map<String, String> variables = new HashMap<>(variables(env, console.environment()));
     variables.putAll(further);
-    SentFolder script = new SentFolder(folder, SentFolder.Rules.ofScript(environment, given));
-    new UncommittedChanges(Secrets.hiding(command, variables), output.messages())
-        .in(folder)
-        .ifPresent(script::addChanges);
-    if (given == null) {
-      return new ScriptJob(upload(script, "the folder", output), null, gpus, null, null, variables);
+    var upload = new ScriptUpload(folder, null, data, gpus, command, variables);
+    try {
+      return upload.send(
+          console.environment(),
+          console.ownHome().folder(),
+          new Sender(output),
+          output.messages()::say);
+    } catch (NotSentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), e);
     }
-    String path = dataPath(folder, given, script);
-    SentFolder files = new SentFolder(given, SentFolder.Rules.ofData());
-    // The master forgets an unused archive after an hour, so the slow one goes first.
-    String sentData = upload(files, "the data", output);
-    output.messages().say("The script gets the data as the folder \"" + path + "\".");
-    return new ScriptJob(
-        upload(script, "the folder", output), sentData, gpus, path, null, variables);
   }
 
   static Map<String, String> variables(List<String> given, Map<String, String> shell) {
@@ -83,36 +75,30 @@ final class QueueOptions {
     return UsageException.ifRefused(() -> ScriptJob.checked(variables));
   }
 
-  /** Data keeps its place in the folder. From elsewhere, it gets there under its own name. */
-  static String dataPath(Path folder, Path data, SentFolder script) {
-    if (folder.startsWith(data)) {
-      throw new UsageException("--data must not contain the script's folder.");
-    }
-    Path relative = data.startsWith(folder) ? folder.relativize(data) : data.getFileName();
-    String path = String.valueOf(relative).replace(File.separatorChar, '/');
-    if (script.has(path)) {
-      throw new UsageException(
-          "The data would take the place of " + path + " in this folder; rename one of them.");
-    }
-    return UsageException.ifRefused(() -> {
-      ScriptFile.checkName(path);
-      return path;
-    });
-  }
+  private static final class Sender implements ScriptUpload.Store {
+    private final QueuedScript output;
+    private @Nullable TransferProgressLine packing;
 
-  private static String upload(SentFolder folder, String what, QueuedScript output)
-      throws IOException {
-    folder.sentences().forEach(output.messages()::say);
-    TrainyardClient client = output.context().ensureUp(true);
-    Path zip =
-        Files.createTempFile(
-            output.context().terminal().console().ownHome().folder(), "upload", ".zip");
-    zip.toFile().deleteOnExit();
-    try (var packing = output.progress("Packing " + what);
-        var sending = output.progress("Sending " + what)) {
-      return client.scripts().storeArchive(folder.pack(zip, packing), zip, sending).id();
-    } finally {
-      PatientFiles.delete(zip);
+    Sender(QueuedScript output) {
+      this.output = output;
+    }
+
+    @Override
+    public void packed(String what, long done, long total) {
+      packing = packing == null ? output.progress("Packing " + what) : packing;
+      packing.moved(done, total);
+    }
+
+    @Override
+    public String store(String what, String sha256, Path zip) {
+      if (packing != null) {
+        packing.close();
+        packing = null;
+      }
+      TrainyardClient client = output.context().ensureUp(true);
+      try (var sending = output.progress("Sending " + what)) {
+        return client.scripts().storeArchive(sha256, zip, sending).id();
+      }
     }
   }
 }

@@ -17,6 +17,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptView;
+import io.trainyard.localcluster.script.SentFolder;
 import io.trainyard.system.script.queue.FileList;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.trainyard.cli.command.UsageException;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.localcluster.script.Git;
 import io.trainyard.localcluster.sharing.ComputerName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,6 +46,12 @@ public final class RunCommand extends ClusterCommand {
   @Parameters(arity = "0..*", paramLabel = "COMMAND", descriptionKey = "command")
   private List<String> command = new ArrayList<>();
 
+  @Option(names = "--queue")
+  private boolean queued;
+
+  @Option(names = "--detach", descriptionKey = "follow-options.detach")
+  private boolean detach;
+
   @Mixin private final QueueOptions queue = new QueueOptions();
 
   private RunCommand(CommandContext context) {
@@ -62,27 +69,30 @@ public final class RunCommand extends ClusterCommand {
       throw new UsageException(
           "Give the command to run, as in `trainyard run -- python train.py`. To list the runs, use `trainyard runs`.");
     }
+    if (!queued && (detach || queue.isUsed())) {
+      throw new UsageException("--gpus, --data, --env and --detach need --queue.");
+    }
     queue.check();
-    ScriptRequest local = request(null);
+    ScriptRequest local = request();
     Map<String, String> variables = noAuto ? ScriptJob.NO_HOOKS : Map.of();
-    if (!queue.wanted) {
+    if (!queued) {
       return new LocalScript(context, json, new ScriptMessages(context.terminal(), ""))
           .run(local, variables);
     }
-    QueuedScript queued = QueuedScript.of(context, json, queue.detach);
-    return queued.run(() -> {
-      ScriptRequest request =
-          request(queue.send(Path.of("").toRealPath(), command, variables, queued));
+    QueuedScript output = QueuedScript.of(context, json, detach);
+    return output.run(() -> {
+      ScriptSpec sent = queue.send(Path.of("").toRealPath(), command, variables, output);
+      var request = new ScriptRequest(local.script().withJob(sent.job()), name, tags);
       return context.client().scripts().begin(request, UUID.randomUUID().toString());
     });
   }
 
-  private ScriptRequest request(@Nullable ScriptJob job) {
+  private ScriptRequest request() {
     String computer = ComputerName.ofThisComputer(context.terminal().console().environment());
     Path folder = Path.of("").toAbsolutePath();
     String commit = Git.commit(folder).orElse(null);
     String chosen = project == null ? ScriptSpec.projectOf(folder) : project;
     return UsageException.ifRefused(() ->
-        new ScriptRequest(new ScriptSpec(command, computer, commit, job, chosen), name, tags));
+        new ScriptRequest(new ScriptSpec(command, computer, commit, null, chosen), name, tags));
   }
 }

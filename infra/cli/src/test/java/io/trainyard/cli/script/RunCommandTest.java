@@ -3,6 +3,7 @@ package io.trainyard.cli.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.cli.CommandTestCluster;
+import io.trainyard.localcluster.script.Git;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

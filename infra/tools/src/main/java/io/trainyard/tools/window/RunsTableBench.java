@@ -2,6 +2,7 @@ package io.trainyard.tools.window;
 
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.context.Navigation;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.UserNotifications;
@@ -15,6 +16,7 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
+import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.tools.bench.ChartBenchReport.Frames;
 import io.trainyard.tools.bench.ChartBenchReport.RunsTable;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import javafx.animation.AnimationTimer;
 import javafx.scene.Parent;
@@ -129,7 +132,8 @@ record RunsTableBench(int seconds) {
         new ActiveTheme(Theme.DARK),
         unsupported(UserNotifications.class),
         unsupported(Navigation.class),
-        Clock.systemUTC());
+        Clock.systemUTC(),
+        new LocalComputer(TrainyardHome.namedIn(System.getenv()), Map.of(), _ -> {}));
   }
 
   /** An implementation that the measured page never calls. */

@@ -2,12 +2,16 @@ package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunFieldLimits;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +88,40 @@ public record ScriptSpec(
     boolean fits = String.join(" ", words).length() <= MAX_COMMAND_LENGTH;
     return withCommand(fits ? words : List.of(Secrets.MASK))
         .withJob(job == null ? null : job.masked());
+  }
+
+  /**
+   * Takes a command that was changed from the masked one. A masked word gets its secret back only
+   * behind the same word as before, or "--note ***" would show the secret to everyone.
+   */
+  public ScriptSpec edited(List<String> shown) {
+    List<String> masked = Secrets.masked(command);
+    List<Integer> unused = new ArrayList<>(IntStream.range(0, masked.size()).boxed().toList());
+    List<String> words = new ArrayList<>(shown);
+    for (int i = 0; i < shown.size(); i++) {
+      if (shown.get(i).contains(Secrets.MASK)) {
+        List<String> pair = withWordBefore(shown, i);
+        Integer origin =
+            unused.stream()
+                .filter(at -> withWordBefore(masked, at).equals(pair))
+                .findFirst()
+                .orElseThrow(ScriptSpec::movedSecret);
+        unused.remove(origin);
+        words.set(i, command.get(origin));
+      }
+    }
+    return withCommand(words);
+  }
+
+  private static List<String> withWordBefore(List<String> words, int index) {
+    return words.subList(Math.max(0, index - 1), index + 1);
+  }
+
+  private static TrainyardException movedSecret() {
+    return TrainyardException.ofField(
+        ErrorCode.INVALID_REQUEST,
+        "command",
+        "*** stands for a secret only behind the same word as before. Type the value instead.");
   }
 
   /** The name of its Python file, or else of its program, such as "train.py". */

@@ -1,12 +1,12 @@
-package io.trainyard.cli.script;
+package io.trainyard.localcluster.script;
 
-import io.trainyard.cli.command.UsageException;
-import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.client.TransferProgress;
+import static io.trainyard.contract.internal.text.NumberFormats.ENGLISH;
+
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.script.NotSentException.Why;
 import io.trainyard.system.file.Digests;
 import io.trainyard.system.script.queue.FileList;
 import io.trainyard.system.script.queue.KeyFiles;
@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -40,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a folder that goes to the cluster. Only its content decides the hash of its zip file.
  */
-final class SentFolder {
+public final class SentFolder {
   /** Where results are saved, below the script's folder. */
-  static final String RESULTS = "trainyard-results";
+  public static final String RESULTS = "trainyard-results";
 
   private static final Set<String> UNMENTIONED =
       Set.of(".git", "__pycache__", ".DS_Store", RESULTS, ScriptJob.CHANGES_ENTRY);
@@ -61,22 +63,22 @@ final class SentFolder {
    *
    * @param advice what to do about a folder beyond the limits
    * @param git the environment in which to find git; null to send also what it ignores
-   * @param apart what is sent separately
+   * @param skipped what is sent separately, or was not chosen
    */
   record Rules(
-      long maxBytes, String advice, @Nullable Map<String, String> git, @Nullable Path apart) {
-    static Rules ofScript(Map<String, String> environment, @Nullable Path data) {
+      long maxBytes, String advice, @Nullable Map<String, String> git, Predicate<Path> skipped) {
+    static Rules ofScript(Map<String, String> environment, Predicate<Path> skipped) {
       return new Rules(
           ScriptLimits.MAX_FOLDER_BYTES,
           "Send data with --data, or name it in .gitignore.",
           environment,
-          data);
+          skipped);
     }
 
     /** Data is what git usually ignores. */
     static Rules ofData() {
       return new Rules(
-          ScriptLimits.MAX_DATA_BYTES, "Let the script download larger data itself.", null, null);
+          ScriptLimits.MAX_DATA_BYTES, "Let the script download larger data itself.", null, _ -> false);
     }
   }
 
@@ -84,7 +86,7 @@ final class SentFolder {
     this.root = root;
     this.rules = rules;
     if (holdsKeys(root) || holdsKeys(root.toRealPath())) {
-      throw new UsageException("Nothing was sent, because " + root + " is a place for keys.");
+      throw new NotSentException(Why.KEYS, root, "Nothing was sent, because " + root + " is a place for keys.");
     }
     addContent(root, false);
   }
@@ -112,7 +114,7 @@ final class SentFolder {
     }
     try (DirectoryStream<Path> content = Files.newDirectoryStream(folder)) {
       for (Path path : content) {
-        if (!UNMENTIONED.contains(path.getFileName().toString()) && !path.equals(rules.apart())) {
+        if (!UNMENTIONED.contains(path.getFileName().toString()) && !rules.skipped().test(path)) {
           add(path, covered || ask);
         }
       }
@@ -134,12 +136,14 @@ final class SentFolder {
     entries.put(name, path);
     bytes += file.isDirectory() ? 0 : file.size();
     if (bytes > rules.maxBytes() || entries.size() > ScriptLimits.MAX_ARCHIVE_ENTRIES) {
-      throw new UsageException(
+      throw new NotSentException(
+          rules.git() == null ? Why.DATA_TOO_LARGE : Why.TOO_LARGE,
+          name,
           String.format(
               Locale.ROOT,
               "%s has more than %s or %,d files; the limit was reached at %s. %s",
               root,
-              QuantityFormat.bytes(rules.maxBytes()),
+              ENGLISH.bytes(rules.maxBytes()),
               ScriptLimits.MAX_ARCHIVE_ENTRIES,
               Words.printable(name),
               rules.advice()));
@@ -166,17 +170,30 @@ final class SentFolder {
     changes = diff;
   }
 
-  boolean has(String name) {
+  public boolean has(String name) {
     return entries.containsKey(name) || entries.containsKey(name + "/");
+  }
+
+  public long files() {
+    return entries.keySet().stream().filter(name -> !name.endsWith("/")).count();
+  }
+
+  public long bytes() {
+    return bytes;
+  }
+
+  /** The names of what stays on this computer. */
+  public List<String> leftOut() {
+    return leftOut.values().stream().flatMap(List::stream).sorted().toList();
   }
 
   /** Says what is sent, and what is not. */
   List<String> sentences() {
-    long files = entries.keySet().stream().filter(name -> !name.endsWith("/")).count();
+    long files = files();
     List<String> all = new ArrayList<>();
     all.add(
         "%s has %s to send (%s)."
-            .formatted(root, QuantityFormat.count(files, "file"), QuantityFormat.bytes(bytes)));
+            .formatted(root, ENGLISH.integer(files) + (files == 1 ? " file" : " files"), ENGLISH.bytes(bytes)));
     if (ignored.contains(root)) {
       all.add("Git ignores this whole folder. It is sent, without what other patterns name.");
     }
@@ -185,7 +202,7 @@ final class SentFolder {
   }
 
   /** Writes the zip file, and returns its SHA-256. */
-  String pack(Path zip, TransferProgress progress) throws IOException {
+  String pack(Path zip, BiConsumer<Long, Long> progress) throws IOException {
     MessageDigest hash = Digests.sha256();
     long done = 0;
     try (var out =
@@ -196,7 +213,7 @@ final class SentFolder {
         ZipEntry entry = entry(file.getKey());
         out.putNextEntry(entry);
         done += entry.isDirectory() ? 0 : Files.copy(file.getValue(), out);
-        progress.moved(done, bytes);
+        progress.accept(done, bytes);
       }
       if (changes.length > 0) {
         out.putNextEntry(entry(ScriptJob.CHANGES_ENTRY));
@@ -214,7 +231,7 @@ final class SentFolder {
     return entry;
   }
 
-  private static UsageException unreadable(AccessDeniedException e) {
-    return new UsageException("Nothing was queued, because " + e.getFile() + " cannot be read.");
+  private static NotSentException unreadable(AccessDeniedException e) {
+    return new NotSentException(Why.UNREADABLE, e.getFile(), "Nothing was queued, because " + e.getFile() + " cannot be read.");
   }
 }

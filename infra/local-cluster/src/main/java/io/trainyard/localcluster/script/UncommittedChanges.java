@@ -1,4 +1,4 @@
-package io.trainyard.cli.script;
+package io.trainyard.localcluster.script;
 
 import io.trainyard.contract.script.Secrets;
 import io.trainyard.contract.script.SourceSecrets;
@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param known masks the secrets that the command and its variables name
  */
-record UncommittedChanges(UnaryOperator<String> known, ScriptMessages messages) {
+public record UncommittedChanges(UnaryOperator<String> known, Consumer<String> say) {
   static final int MAX_BYTES = 1_000_000;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -29,7 +30,7 @@ record UncommittedChanges(UnaryOperator<String> known, ScriptMessages messages) 
   private static final Pattern HUNK = Pattern.compile("(?md)^(?=@@ )");
 
   /** A repository of the user's whole home is about settings and logins, not about the script. */
-  Optional<byte[]> in(Path folder) {
+  public Optional<byte[]> in(Path folder) {
     Path home = Path.of(System.getProperty("user.home"));
     Path top = Git.repository(folder).filter(found -> !found.equals(home)).orElse(null);
     if (top == null || Programs.find("git", System.getenv()).isEmpty()) {
@@ -39,7 +40,7 @@ record UncommittedChanges(UnaryOperator<String> known, ScriptMessages messages) 
       String diff = of(diff(top), known);
       return diff.isEmpty() ? Optional.empty() : Optional.of(diff.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      messages.say("The run does not keep the uncommitted changes: " + e.getMessage());
+      say.accept("The run does not keep the uncommitted changes: " + e.getMessage());
       return Optional.empty();
     }
   }

@@ -1,4 +1,4 @@
-package io.trainyard.cli.script;
+package io.trainyard.localcluster.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,9 +1,8 @@
-package io.trainyard.cli.script;
+package io.trainyard.localcluster.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trainyard.client.TransferProgress;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.system.script.queue.Programs;
 import java.io.IOException;
@@ -56,7 +55,7 @@ class SentFolderTest {
   void withoutGitNothingIsSentThatItMightIgnore() throws IOException {
     write(".gitignore");
 
-    assertThatThrownBy(() -> new SentFolder(folder, SentFolder.Rules.ofScript(Map.of(), null)))
+    assertThatThrownBy(() -> new SentFolder(folder, SentFolder.Rules.ofScript(Map.of(), _ -> false)))
         .hasMessageContaining("Install git");
   }
 
@@ -74,7 +73,7 @@ class SentFolderTest {
   @Test
   void aFolderBeyondTheLimitIsRefusedWithAdvice() throws IOException {
     write("weights.bin");
-    SentFolder.Rules small = new SentFolder.Rules(5, "Advice.", null, null);
+    SentFolder.Rules small = new SentFolder.Rules(5, "Advice.", null, _ -> false);
 
     assertThatThrownBy(() -> new SentFolder(folder, small))
         .hasMessageEndingWith("reached at weights.bin. Advice.");
@@ -84,13 +83,13 @@ class SentFolderTest {
   void dataKeepsItsPlaceOrItsName() throws IOException {
     write("photos/a");
 
-    assertThat(QueueOptions.dataPath(folder, folder.resolve("in/side"), script()))
+    assertThat(ScriptUpload.dataPath(folder, folder.resolve("in/side"), script()))
         .isEqualTo("in/side");
-    assertThat(QueueOptions.dataPath(folder, elsewhere.resolve("sounds"), script()))
+    assertThat(ScriptUpload.dataPath(folder, elsewhere.resolve("sounds"), script()))
         .isEqualTo("sounds");
-    assertThatThrownBy(() -> QueueOptions.dataPath(folder, elsewhere.resolve("photos"), script()))
+    assertThatThrownBy(() -> ScriptUpload.dataPath(folder, elsewhere.resolve("photos"), script()))
         .hasMessageContaining("take the place of photos");
-    assertThatThrownBy(() -> QueueOptions.dataPath(folder, folder, script()))
+    assertThatThrownBy(() -> ScriptUpload.dataPath(folder, folder, script()))
         .hasMessageContaining("must not contain");
   }
 
@@ -107,7 +106,7 @@ class SentFolderTest {
             new ProcessBuilder("git", "init", folder.toString()), Duration.ofMinutes(1));
 
     assertThat(
-            new SentFolder(folder.resolve(place), SentFolder.Rules.ofScript(System.getenv(), null))
+            new SentFolder(folder.resolve(place), SentFolder.Rules.ofScript(System.getenv(), _ -> false))
                 .sentences())
         .contains("Left out, as what git ignores: own.txt, secrets.yaml")
         .anyMatch(sentence -> sentence.startsWith("Git ignores this whole folder"));
@@ -131,13 +130,24 @@ class SentFolderTest {
         .hasMessageContaining("place for keys");
   }
 
+  @Test
+  void aSingleFileTakesNothingElseFromItsFolder() throws IOException {
+    write("train.py", "taxes.pdf", "photos/a");
+    var upload = new ScriptUpload(folder, "train.py", null, 0, List.of("python"), Map.of());
+
+    SentFolder sent = upload.contents(System.getenv()).script();
+
+    assertThat(sent.files()).isOne();
+    assertThat(sent.has("train.py")).isTrue();
+  }
+
   private String hash() throws IOException {
-    return script().pack(elsewhere.resolve("folder.zip"), TransferProgress.NONE);
+    return script().pack(elsewhere.resolve("folder.zip"), (_, _) -> {});
   }
 
   private SentFolder script() throws IOException {
     return new SentFolder(
-        folder, SentFolder.Rules.ofScript(System.getenv(), folder.resolve("data")));
+        folder, SentFolder.Rules.ofScript(System.getenv(), folder.resolve("data")::equals));
   }
 
   private void write(String... names) throws IOException {

@@ -1,6 +1,6 @@
-package io.trainyard.cli.script;
+package io.trainyard.localcluster.script;
 
-import io.trainyard.cli.command.UsageException;
+import io.trainyard.localcluster.script.NotSentException.Why;
 import io.trainyard.system.file.PatientFiles;
 import io.trainyard.system.script.queue.Programs;
 import java.io.File;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks git about the folder of a script. */
-final class Git {
+public final class Git {
   private static final Pattern HEAD = Pattern.compile("(?m)^# branch.oid ([0-9a-f]{7,64})$");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -35,7 +35,7 @@ final class Git {
   }
 
   /** Returns the hash, with "-dirty" if a tracked file has changed. */
-  static Optional<String> commit(Path folder) {
+  public static Optional<String> commit(Path folder) {
     if (repository(folder).isEmpty()) {
       return Optional.empty();
     }
@@ -56,7 +56,9 @@ final class Git {
         Programs.find("git", environment)
             .map(Path::toString)
             .orElseThrow(() ->
-                new UsageException(
+                new NotSentException(
+                    Why.NO_GIT,
+                    folder,
                     "Nothing was sent. Install git, so that the files that it ignores stay here."));
     Path top = repository(folder).orElse(null);
     try {
@@ -70,7 +72,9 @@ final class Git {
       ignored.add(folder);
       return ignored;
     } catch (IOException e) {
-      throw new UsageException(
+      throw new NotSentException(
+          Why.GIT_FAILED,
+          folder,
           "Nothing was sent, because git cannot tell what it ignores in %s. `git status` there says why. (%s)"
               .formatted(folder, e.getMessage()));
     }

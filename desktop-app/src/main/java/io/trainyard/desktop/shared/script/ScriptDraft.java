@@ -1,0 +1,39 @@
+package io.trainyard.desktop.shared.script;
+
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.localcluster.script.ScriptUpload;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the user has entered to start a script.
+ *
+ * @param folder null to use the folder, data and GPUs of {@code from}, which then has a job
+ * @param from the run that is repeated
+ * @param onlyFile the name of the one file to send; null for the whole folder
+ */
+public record ScriptDraft(
+    @Nullable Path folder,
+    @Nullable RunView from,
+    List<String> command,
+    @Nullable Path data,
+    int gpus,
+    @Nullable String onlyFile) {
+  public ScriptDraft {
+    command = List.copyOf(command);
+  }
+
+  /** The script of {@code from}, without its secrets. */
+  ScriptSpec earlier() {
+    return Objects.requireNonNull(Objects.requireNonNull(from).script()).spec();
+  }
+
+  ScriptUpload upload() {
+    return new ScriptUpload(
+        Objects.requireNonNull(folder), onlyFile, data, gpus, command, Map.of());
+  }
+}

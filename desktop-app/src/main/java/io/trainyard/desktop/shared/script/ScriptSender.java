@@ -1,0 +1,43 @@
+package io.trainyard.desktop.shared.script;
+
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.desktop.cluster.LocalComputer;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.text.LocalFormats;
+import io.trainyard.localcluster.script.ScriptUpload;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** Turns a draft into a request. */
+public final class ScriptSender {
+  private ScriptSender() {}
+
+  /**
+   * Blocks while it sends the draft's folder. Without one, the request has the masked job of {@code
+   * from}, and the master must take the secrets from that run.
+   *
+   * @param say receives the progress, in the user's language
+   */
+  public static ScriptRequest request(PageContext context, ScriptDraft draft, Consumer<String> say)
+      throws IOException {
+    if (draft.folder() == null) {
+      return new ScriptRequest(draft.earlier().withCommand(draft.command()), null, null);
+    }
+    say.accept(context.texts().get("script.packing"));
+    ScriptUpload.Store store =
+        (_, sha256, zip) ->
+            context.client().scripts().storeArchive(sha256, zip, progress(context, say)).id();
+    LocalComputer local = context.computer();
+    // The form has shown what is sent, in the user's language.
+    ScriptSpec spec = draft.upload().send(local.environment(), local.home().folder(), store, _ -> {});
+    return new ScriptRequest(spec, null, null);
+  }
+
+  private static TransferProgress progress(PageContext context, Consumer<String> say) {
+    LocalFormats formats = context.texts().formats();
+    return (done, all) ->
+        say.accept(context.texts().get("script.sending", formats.bytes(done), formats.bytes(all)));
+  }
+}
