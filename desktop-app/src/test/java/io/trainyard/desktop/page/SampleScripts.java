@@ -43,6 +43,7 @@ public final class SampleScripts {
                 1_200, new TreeMap<>(Map.of("loss", 0.25, "val/acc", 0.875)), "loss", List.of()),
             List.of(),
             null,
+            null,
             null);
     return SampleRuns.run(
         id,

@@ -18,12 +18,15 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.score.RunChanges;
+import io.trainyard.contract.script.ResumeRequest;
+import io.trainyard.contract.script.RetryRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.contract.telemetry.RunSeries;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -124,6 +127,14 @@ public final class RunsClient {
     return view(Call.of(Route.RUN_RESUME, runId));
   }
 
+  /**
+   * Starts a queued script that has ended again, with its files, as a further attempt of its run.
+   * After a refusal with the reason SCRIPT_FILES_ARRIVING, ask again a little later.
+   */
+  public RunView resume(String runId, ResumeRequest request) {
+    return createRun(Call.of(Route.RUN_RESUME, runId).json(request));
+  }
+
   /** Changes hyperparameters while the run trains; ILLEGAL_TRANSITION if it has ended. */
   public RunView steer(String runId, SteerRequest request) {
     return view(Call.of(Route.RUN_STEER, runId).json(request).asRepeatable());
@@ -146,6 +157,12 @@ public final class RunsClient {
    */
   public RunView retry(String runId) {
     return createRun(Call.of(Route.RUN_RETRY, runId));
+  }
+
+  /** Queues a script again as a new run, with a command that was changed from the masked one. */
+  public RunView retry(String runId, List<String> command, String idempotencyKey) {
+    Call call = Call.of(Route.RUN_RETRY, runId).json(new RetryRequest(command));
+    return submissionRetry.send(call, idempotencyKey, RunView.class);
   }
 
   /** Continues an ended run: creates a new run from its model or checkpoint for more epochs. */

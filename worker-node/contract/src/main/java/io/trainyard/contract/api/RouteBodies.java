@@ -58,6 +58,8 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.contract.script.ResumeRequest;
+import io.trainyard.contract.script.RetryRequest;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
@@ -102,6 +104,8 @@ public final class RouteBodies {
       case RUN_ANNOTATE -> Optional.of(AnnotateRequest.class);
       case RUN_STEER -> Optional.of(SteerRequest.class);
       case RUN_PRIORITY -> Optional.of(PriorityRequest.class);
+      case RUN_RESUME -> Optional.of(ResumeRequest.class);
+      case RUN_RETRY -> Optional.of(RetryRequest.class);
       case RUN_CONTINUE -> Optional.of(ContinueRequest.class);
       case RUN_CLONE, CLONE_PREVIEW -> Optional.of(CloneRequest.class);
       case SEARCH_SUBMIT -> Optional.of(SearchRequest.class);

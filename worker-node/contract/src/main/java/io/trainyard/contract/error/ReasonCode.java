@@ -415,6 +415,8 @@ public enum ReasonCode {
   SCRIPT_NO_CONTACT,
   /** A script has been silent for too long (hours). */
   SCRIPT_SILENT,
+  /** A script cannot be resumed yet, because its worker is sending its last files. */
+  SCRIPT_FILES_ARRIVING,
   /** A queued script was interrupted, and is not started again (worker, why). */
   SCRIPT_LOST,
   SCRIPT_NOT_ALLOWED,

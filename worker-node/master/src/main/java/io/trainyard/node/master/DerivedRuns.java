@@ -63,7 +63,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
   }
 
   /** Queues a script again. Another person would get its data, and lend it their permission. */
-  static NewRun requeue(Run parent, @Nullable String person) {
+  static NewRun requeue(Run parent, @Nullable String person, @Nullable List<String> command) {
     requireEnded(parent, "cancel it first");
     if (parent.submission().origin() != null) {
       refuseScript(parent);
@@ -74,7 +74,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     // The trainings of the new command form a group of their own.
     List<String> tags = new ArrayList<>(parent.annotations().tags());
     tags.remove(ScriptTraining.GROUP + parent.id());
-    var spec = new ScriptRunSpec(script, parent.annotations().name(), tags, person);
+    var spec = new ScriptRunSpec(command == null ? script : script.edited(command), parent.annotations().name(), tags, person);
     return NewRun.of(spec, new Lineage(parent.id(), Kind.RETRY), parent.priority());
   }
 

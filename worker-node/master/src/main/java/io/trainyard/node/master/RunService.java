@@ -29,6 +29,7 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.script.RetryRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -242,8 +243,8 @@ public record RunService(
   }
 
   @Override
-  public RunView retry(String runId, @Nullable String idempotencyKey) {
-    return view(submissions.retry(runId, idempotencyKey), journal.registry());
+  public RunView retry(String runId, RetryRequest changes, @Nullable String idempotencyKey) {
+    return view(submissions.retry(runId, changes.command(), idempotencyKey), journal.registry());
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.Secrets;
 import io.trainyard.node.choice.GivenKeys;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.NetworkPreviewer;
@@ -163,13 +164,18 @@ public final class SubmissionService {
         spec.model(), spec.dataset(), settings, spec.name(), spec.tags(), spec.workers());
   }
 
-  Run retry(String parentId, @Nullable String idempotencyKey) {
+  Run retry(String parentId, @Nullable List<String> command, @Nullable String idempotencyKey) {
     Lineage parent = new Lineage(parentId, Kind.RETRY);
     Run script =
         journal.registry().find(parentId).filter(run -> run.job().isPresent()).orElse(null);
     if (script != null) {
+      // Exports contain the hash of the request, so it must not depend on a secret.
+      Object body = command == null ? "" : Secrets.masked(command);
       return submitOnce(
-          idempotencyKey, List.of(parent, ""), () -> DerivedRuns.requeue(script, person));
+          idempotencyKey, List.of(parent, body), () -> DerivedRuns.requeue(script, person, command));
+    } else if (command != null) {
+      throw RunErrors.of(
+          ErrorCode.ILLEGAL_TRANSITION, "Only a queued script takes another command.", parentId);
     }
     return derive(parent, "", idempotencyKey, run -> derivedRuns.retry(run, journal.registry()));
   }

@@ -71,7 +71,7 @@ class CloneSettingsTest {
   void givenMirroringStaysThroughClonesAndRetriesWithAWarningForArrows() throws IOException {
     Run first = cloneOf(submit(CNN, "{'dataset':'badges'}"), "{'mirror':true}");
     journal.scenario.then(new CancelRequested(first.id(), null, null));
-    Run retried = submissions.retry(first.id(), null);
+    Run retried = submissions.retry(first.id(), null, null);
 
     Run clone = cloneOf(retried, "{'dataset':'arrows'}");
 
@@ -207,7 +207,7 @@ class CloneSettingsTest {
 
     assertThat(settings(clone).additional()).containsEntry("averagedAnswers", true);
     assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.AVERAGING_BEGINS.reason());
-    assertThat(settings(submissions.retry(parent.id(), null))).isEqualTo(stored);
+    assertThat(settings(submissions.retry(parent.id(), null, null))).isEqualTo(stored);
   }
 
   @Test

@@ -73,7 +73,7 @@ class DerivedRunsTest {
   void retryHasTheSettingsOfItsParent() {
     failed("a");
 
-    Run run = submissions.retry("a", "k");
+    Run run = submissions.retry("a", null, "k");
 
     assertThat(run.spec()).isEqualTo(scenario.run("a").spec().withName("mnist-mlp-1"));
     assertThat(run.submission().parent()).isEqualTo(new Lineage("a", Kind.RETRY));
@@ -89,7 +89,7 @@ class DerivedRunsTest {
 
     for (Run run :
         List.of(
-            submissions.retry("t1", "k"),
+            submissions.retry("t1", null, "k"),
             submissions.continueRun("t1", new ContinueRequest(1, null), null),
             submissions.cloneRun("t1", CloneRequest.SAME, null))) {
       assertThat(run.priority()).isZero();
@@ -121,7 +121,7 @@ class DerivedRunsTest {
     for (Run run :
         List.of(
             scenario.run("t1"),
-            submissions.retry("t1", "k"),
+            submissions.retry("t1", null, "k"),
             submissions.continueRun("t1", new ContinueRequest(1, null), null),
             submissions.cloneRun("t1", CloneRequest.SAME, null))) {
       assertThat(run.spec().training().choice()).isEqualTo(weaker.choice());
@@ -293,7 +293,7 @@ class DerivedRunsTest {
     Run second = submissions.continueRun("a", new ContinueRequest(1, null), "k");
 
     assertThat(second.id()).isEqualTo(first.id());
-    assertThatThrownBy(() -> submissions.retry("a", "k"))
+    assertThatThrownBy(() -> submissions.retry("a", null, "k"))
         .isInstanceOfSatisfying(
             TrainyardException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.IDEMPOTENCY_CONFLICT));

@@ -261,7 +261,7 @@ class SubmissionServiceTest {
     journal.scenario.then(new CancelRequested(first, null, null));
 
     assertThat(name(first)).isEqualTo("mnist-cnn-1");
-    assertThat(name(submissions.retry(first, null).id())).isEqualTo("mnist-cnn-2");
+    assertThat(name(submissions.retry(first, null, null).id())).isEqualTo("mnist-cnn-2");
     CloneRequest asMlp =
         new CloneRequest("mlp", null, null, null, null, null, null, null, null, null, Map.of());
     assertThat(name(submissions.cloneRun(first, asMlp, null).id())).isEqualTo("mnist-mlp-1");

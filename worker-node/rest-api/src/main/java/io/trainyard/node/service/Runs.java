@@ -14,6 +14,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.script.RetryRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.RunSeries;
 import java.io.IOException;
@@ -77,7 +78,7 @@ public interface Runs {
   RunView annotate(String runId, AnnotateRequest request);
 
   /** Submits a run with the same settings; 409 if this one is active. See {@link #submit}. */
-  RunView retry(String runId, @Nullable String idempotencyKey);
+  RunView retry(String runId, RetryRequest changes, @Nullable String idempotencyKey);
 
   /** Submits a run that continues this one; 409 if it is active or left no checkpoint. */
   RunView continueRun(String runId, ContinueRequest request, @Nullable String idempotencyKey);

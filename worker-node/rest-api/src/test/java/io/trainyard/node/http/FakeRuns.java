@@ -16,6 +16,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.script.RetryRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.contract.telemetry.RunSeries;
@@ -124,7 +125,7 @@ record FakeRuns(FakeBackend backend) implements Runs {
   }
 
   @Override
-  public RunView retry(String runId, @Nullable String key) {
+  public RunView retry(String runId, RetryRequest changes, @Nullable String key) {
     return backend.answer("retry " + runId + " " + key, Route.RUN_RETRY, RunView.class);
   }
 

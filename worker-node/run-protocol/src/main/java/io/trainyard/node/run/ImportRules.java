@@ -106,7 +106,8 @@ final class ImportRules {
         script.summary(),
         script.files(),
         script.exitCode(),
-        script.unsent());
+        script.unsent(),
+        null);
   }
 
   private static RunSpec spec(RunView view) {

@@ -101,7 +101,7 @@ final class ScriptRules {
                     summary,
                     List.copyOf(files.values()),
                     script.exitCode(),
-                    event.unsent() == null ? script.unsent() : event.unsent())));
+                    event.unsent() == null ? script.unsent() : event.unsent(), script.resumed())));
   }
 
   /** The attempt gets no last iteration, so that points count whenever they arrive. */
@@ -126,8 +126,7 @@ final class ScriptRules {
                     script.config(),
                     script.summary(),
                     script.files(),
-                    end.exitCode(),
-                    script.unsent()));
+                    end.exitCode(), script.unsent(), script.resumed()));
     if (state == RunState.SUCCEEDED) {
       return context.ended(closed, new RunPhase.Completed(), PlainRunReasons.SUCCEEDED);
     } else if (state == RunState.CANCELLED) {

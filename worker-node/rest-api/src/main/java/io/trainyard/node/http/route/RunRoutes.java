@@ -20,6 +20,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.script.RetryRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.node.http.RequestExecutor;
 import io.trainyard.node.http.ResponseOptions;
@@ -172,7 +173,8 @@ public record RunRoutes(Runs runs) {
   }
 
   private RouteResponse retry(RouteRequest request) {
-    return created(asCaller(request).retry(run(request), request.idempotencyKey()));
+    RetryRequest changes = request.json(RetryRequest.class, RetryRequest.UNCHANGED);
+    return created(asCaller(request).retry(run(request), changes, request.idempotencyKey()));
   }
 
   private RouteResponse continueRun(RouteRequest request) {

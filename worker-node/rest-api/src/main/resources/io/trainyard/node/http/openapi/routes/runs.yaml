@@ -88,9 +88,17 @@ routes:
       Puts a paused run back at its old position in the queue. It continues from its latest
       checkpoint. A run that is still PAUSING continues without a break. The number of earlier
       losses is reset.
+      A queued script that has ended gets a further attempt, which starts with its files. Only its
+      person can ask for that, and only a script takes a body. `arguments` follow the submitted
+      command, and `fromAttempt` goes back to one of `script.resumed.earlier`. After a refusal with
+      the reason `SCRIPT_FILES_ARRIVING`, ask again.
+    request:
+      headers:
+        {{> idempotency-key}}
+      bodyRequired: false
     response:
       status: 202
-    errors: [RUN_NOT_FOUND, KAFKA_UNAVAILABLE, OUTCOME_UNKNOWN, ILLEGAL_TRANSITION]
+    errors: [RUN_NOT_FOUND, NOT_FOUND, IDEMPOTENCY_CONFLICT, KAFKA_UNAVAILABLE, OUTCOME_UNKNOWN, ILLEGAL_TRANSITION]
 
   RUN_CANCEL:
     summary: Cancel a run
@@ -139,10 +147,12 @@ routes:
     summary: Retry a run
     description: >-
       Creates a new run with the settings of an ended one, which becomes its `parent`. Repeating the
-      request with the same `Idempotency-Key` returns the same run.
+      request with the same `Idempotency-Key` returns the same run. Only a queued script takes a
+      body, with another `command`.
     request:
       headers:
         {{> idempotency-key}}
+      bodyRequired: false
     response:
       status: 202
     errors:
