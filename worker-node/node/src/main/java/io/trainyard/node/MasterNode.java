@@ -167,6 +167,7 @@ final class MasterNode {
             HealthChecks.workers(
                 core.workers()::countUp, core.workers()::taskPartitions, demand::isMetInTime),
             nodeResources);
+    ScriptArchives archives = new ScriptArchives(shared.blobs(), storage, shared.clock());
     NodeServices services =
         new NodeServices.MasterServices(
             health,
@@ -179,6 +180,7 @@ final class MasterNode {
                 settings,
                 runs::explanation,
                 runs::remove,
+                archives::checked,
                 shared.clock()),
             datasets,
             datasets.uploads(),
@@ -201,7 +203,7 @@ final class MasterNode {
                 scripts,
                 telemetry,
                 shared.blobs(),
-                new ScriptArchives(shared.blobs(), storage, shared.clock())),
+                archives),
             series);
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));

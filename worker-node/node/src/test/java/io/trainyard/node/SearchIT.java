@@ -60,6 +60,7 @@ class SearchIT {
               new FakeResources().settings(),
               (run, registry) -> StateExplanation.of(run),
               run -> {},
+          (script, _) -> script,
               Clock.systemUTC());
       try (TestWorker one = new TestWorker("worker-1", log);
           TestWorker two = new TestWorker("worker-2", log)) {

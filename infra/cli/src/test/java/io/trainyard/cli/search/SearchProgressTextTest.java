@@ -58,7 +58,7 @@ class SearchProgressTextTest {
             null,
             null,
             null,
-            null);
+            null, null);
 
     List<String> lines = TrialTable.lines(List.of(trial), ScoreMetric.ACCURACY, terminal(80));
 
@@ -71,7 +71,7 @@ class SearchProgressTextTest {
   @Test
   void tableOfTrialsNamesTheMetricOfTheSearch() {
     TrialView trial =
-        new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null, null, null, null);
+        new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null, null, null, null, null);
 
     assertThat(TrialTable.lines(List.of(trial), ScoreMetric.LOSS, terminal(80)))
         .containsExactly(
@@ -110,7 +110,7 @@ class SearchProgressTextTest {
         null,
         List.of(),
         null,
-        null);
+        null, null, null, null, null);
   }
 
   private String lastDrawn() {

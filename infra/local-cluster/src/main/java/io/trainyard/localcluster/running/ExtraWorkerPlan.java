@@ -67,7 +67,8 @@ final class ExtraWorkerPlan {
   private static int trialsLeft(SearchView search) {
     Integer minutes = search.minutes();
     boolean hasTime = minutes == null || search.activeSeconds() < minutes * 60L;
-    return isRunning(search) && hasTime && search.finalRunIds().isEmpty()
+    // A script may need all cores and memory, so no second one starts beside it unasked.
+    return isRunning(search) && search.script() == null && hasTime && search.finalRunIds().isEmpty()
         ? search.runs() - search.endedTrials()
         : 0;
   }

@@ -145,6 +145,6 @@ class ExtraWorkerPlanTest {
         null,
         List.of(),
         null,
-        null);
+        null, null, null, null, null);
   }
 }

@@ -37,11 +37,11 @@ public record SearchFinalChoice(RunSettings settings, TrainingData data) {
     additions.removeAll(trial.hyperparameters().additional().keySet());
     boolean trains =
         !additions.isEmpty()
-            && usual.model() == search.run().model()
+            && usual.model() == search.run().training().model()
             && Encoder.inFrontOf(usual.hyperparameters())
-                .equals(Encoder.inFrontOf(search.run().hyperparameters()));
+                .equals(Encoder.inFrontOf(search.run().training().hyperparameters()));
     additions.removeAll(request.common().additional().keySet());
-    additions.removeAll(SearchSpace.parse(search.space(), search.run().model()).ranges().keySet());
+    additions.removeAll(SearchSpace.parse(search.space(), search.run().training().model()).ranges().keySet());
     SearchFinal full = new SearchFinal(usual, List.copyOf(additions));
     return Optional.of(trains && fits(full, search) ? full : new SearchFinal(usual, null));
   }

@@ -52,6 +52,12 @@ public enum ReasonCode {
   STOPPED_BY_SEARCH,
   /** ASHA stopped a trial (its validation accuracy in percent, completed epochs). */
   WORSE_TRIAL,
+  /** ASHA stopped a script (the metric, its value as a text, how often it was logged). */
+  WORSE_SCRIPT_TRIAL,
+  /** A trial succeeded without the goal of its search (the metric, the logged names). */
+  SEARCH_METRIC_MISSING,
+  /** The first trials of a search over a script failed (their number). */
+  SEARCH_TRIALS_FAILED,
   CANCELLED_WITH_SEARCH,
   /** The trial was cancelled because the time of its search was over. */
   SEARCH_TIME_USED_UP,
@@ -220,6 +226,16 @@ public enum ReasonCode {
   SETTING_WITHOUT_RANGE,
   /** The range of a hyperparameter does not go from a lower to a higher number (its key, ends). */
   SETTING_RANGE_REVERSED,
+  /** A search over a script has neither a range nor options for a value (its name). */
+  SEARCH_NEEDS_VALUES,
+  /** The range 0..1 has only two whole numbers (the name of the value). */
+  SEARCH_RANGE_AMBIGUOUS,
+  /** The command lacks the placeholder of a varied value (its name, the placeholder). */
+  SEARCH_NAME_UNUSED,
+  /** A varied value would be run as a program or as code (its placeholder). */
+  SEARCH_VALUE_IS_CODE,
+  /** A varied value looks like a secret (its name). */
+  SEARCH_VALUE_IS_SECRET,
   /** The batch is larger than the dataset (training items of the dataset). */
   BATCH_TOO_LARGE,
   /** The run has begun more epochs than requested (begun epochs). */

@@ -54,6 +54,7 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = JournalEvent.ModelUnlabelled.class, name = "ModelUnlabelled"),
   @JsonSubTypes.Type(value = JournalEvent.Imported.class, name = "Imported"),
   @JsonSubTypes.Type(value = JournalEvent.TrialReported.class, name = "TrialReported"),
+  @JsonSubTypes.Type(value = JournalEvent.TrialMeasured.class, name = "TrialMeasured"),
   @JsonSubTypes.Type(value = JournalEvent.SearchSubmitted.class, name = "SearchSubmitted"),
   @JsonSubTypes.Type(value = JournalEvent.SearchControlled.class, name = "SearchControlled"),
   @JsonSubTypes.Type(value = JournalEvent.SearchEnded.class, name = "SearchEnded"),
@@ -311,6 +312,14 @@ public sealed interface JournalEvent {
   record SearchSubmitted(
       String searchId, SearchSpec spec, String requestHash, @Nullable SearchFinal searchFinal)
       implements SearchEvent {}
+
+  /**
+   * The script of a trial has logged the goal of its search.
+   *
+   * @param trial its number
+   * @param count how often it has done so
+   */
+  record TrialMeasured(String searchId, int trial, int count, double value) implements SearchEvent {}
 
   /** A user controls a search, or a master ends it because its time is used up. */
   record SearchControlled(String searchId, SearchAction action) implements SearchEvent {}

@@ -1,5 +1,8 @@
 package io.trainyard.contract.search;
 
+import io.trainyard.contract.script.ScriptLimits;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -119,6 +122,36 @@ public sealed interface SearchRange {
     return dots < 0
         ? options(hyperparameter, text)
         : range(hyperparameter, text.substring(0, dots), text.substring(dots + 2));
+  }
+
+  /**
+   * Reads the values for an argument of a script. A range is whole if both ends are written so, and
+   * options stay as they are typed. Throws INVALID_REQUEST with the name.
+   */
+  static SearchRange parse(String name, String text) {
+    String number = "\\s*([+-]?(?:\\d{1,15}(?:\\.\\d+)?|\\.\\d+)(?:[eE][+-]?\\d{1,2})?)\\s*";
+    Matcher ends = Pattern.compile(number + "\\.\\." + number).matcher(text);
+    if (ends.matches()) {
+      return range(name, ends.group(1), ends.group(2));
+    }
+    List<String> values = Arrays.stream(text.split(",", -1)).map(String::strip).distinct().toList();
+    if (values.size() < 2 || !values.stream().allMatch(ScriptLimits::isName)) {
+      throw SearchRequest.invalid(name, ReasonCode.SEARCH_NEEDS_VALUES, name);
+    }
+    return new Options(List.copyOf(values));
+  }
+
+  private static SearchRange range(String name, String from, String to) {
+    double min = Double.parseDouble(from);
+    double max = Double.parseDouble(to);
+    if (min >= max) {
+      throw SearchRequest.invalid(name, ReasonCode.SETTING_RANGE_REVERSED, name, from, to);
+    } else if (!(from + to).matches("[\\d+-]+")) {
+      return new DecimalRange(min, max);
+    } else if (min == 0 && max == 1) {
+      throw SearchRequest.invalid(name, ReasonCode.SEARCH_RANGE_AMBIGUOUS, name);
+    }
+    return new WholeRange((long) min, (long) max);
   }
 
   private static SearchRange range(

@@ -1,5 +1,7 @@
 package io.trainyard.contract.search;
 
+import io.trainyard.contract.run.ScriptRunSpec;
+import java.util.List;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -31,15 +33,17 @@ import org.jspecify.annotations.Nullable;
  * @param run what all trials have in common: dataset, name, tags and hyperparameters. Its seed also
  *     determines which trials the search makes. By default, a trial has at least 9 epochs, 1 worker
  *     and priority -100
+ * @param script for a search over the arguments of a script, which has no model and no run
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchRequest(
-    String model,
+    @Nullable String model,
     Map<String, String> space,
     @Nullable Integer runs,
     @Nullable Integer minutes,
     @Nullable SearchMethod method,
-    @Nullable TaskRequest run) {
+    @Nullable TaskRequest run,
+    @Nullable ScriptSearch script) {
   public static final int MAX_RUNS = 1000;
   public static final int MAX_MINUTES = 100_000;
   public static final int DEFAULT_RUNS = 20;
@@ -52,6 +56,54 @@ public record SearchRequest(
 
   public SearchRequest {
     space = space == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(space));
+  }
+
+  /** Asks for a search whose trials are trainings. */
+  public SearchRequest(
+      @Nullable String model,
+      Map<String, String> space,
+      @Nullable Integer runs,
+      @Nullable Integer minutes,
+      @Nullable SearchMethod method,
+      @Nullable TaskRequest run) {
+    this(model, space, runs, minutes, method, run, null);
+  }
+
+  public static SearchRequest ofScript(
+      ScriptSearch script,
+      Map<String, String> space,
+      @Nullable Integer runs,
+      @Nullable Integer minutes,
+      @Nullable SearchMethod method) {
+    return new SearchRequest(null, space, runs, minutes, method, null, script);
+  }
+
+  /**
+   * Checks a search over a script and the command of each trial, and fills in the defaults.
+   *
+   * @param common the script as it is to run
+   */
+  public SearchSpec toScriptSpec(ScriptRunSpec common) {
+    if (script == null || model != null || run != null) {
+      throw invalid("script", "A search has either a script, or a model and a run.");
+    }
+    SearchSpace parsed = SearchSpace.ofScript(space);
+    SearchMethod chosen = checkedMethod(parsed);
+    int count = countRuns(chosen, parsed.combinations());
+    var spec =
+        new SearchSpec(
+            chosen, space, count, minutes, common, null, DEFAULT_PRIORITY, script.goal(), script.seed());
+    var template = new CommandTemplate(common.script().command());
+    List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
+    if (trials.size() < count) {
+      throw invalid("runs", ReasonCode.SEARCH_TOO_SMALL, trials.size(), count);
+    }
+    for (Map<String, Object> values : trials) {
+      template.check(values);
+      // The values can make the command too long.
+      var _ = common.script().withCommand(template.fill(values));
+    }
+    return spec;
   }
 
   /** The requested model type. Throws UNKNOWN_MODEL_TYPE. */
@@ -95,12 +147,8 @@ public record SearchRequest(
    * @param single the settings that a single run would get from {@link #common}
    */
   public SearchSpec toSpec(TrainingSpec single, @Nullable String datasetId) {
-    SearchMethod chosen = method == null ? SearchMethod.ASHA : method;
     SearchSpace parsed = SearchSpace.parse(space, single.model());
-    checkMethod(chosen, parsed);
-    if (minutes != null) {
-      checkRange("minutes", minutes, MAX_MINUTES);
-    }
+    SearchMethod chosen = checkedMethod(parsed);
     TaskRequest common = common();
     Map<String, Object> given = new LinkedHashMap<>(common.additional());
     given.putAll(parsed.ranges());
@@ -128,19 +176,24 @@ public record SearchRequest(
         .withWorkers(spec.workers() == null ? 1 : spec.workers());
   }
 
-  private static void checkMethod(SearchMethod method, SearchSpace space) {
+  private SearchMethod checkedMethod(SearchSpace space) {
+    SearchMethod chosen = method == null ? SearchMethod.ASHA : method;
     String epochs = HyperparameterCatalog.EPOCHS.key();
-    if (method == SearchMethod.ASHA && space.ranges().containsKey(epochs)) {
+    if (script == null && chosen == SearchMethod.ASHA && space.ranges().containsKey(epochs)) {
       throw invalid(epochs, ReasonCode.ASHA_SETS_EPOCHS);
     }
     space
         .ranges()
         .forEach((key, range) -> {
-          if (method == SearchMethod.GRID && !(range instanceof SearchRange.Options)) {
+          if (chosen == SearchMethod.GRID && !(range instanceof SearchRange.Options)) {
             throw invalid(key, "A grid needs options for " + key + ", such as a,b,c.")
                 .withReason(ReasonCode.SETTING_WITHOUT_RANGE, key);
           }
         });
+    if (minutes != null) {
+      checkRange("minutes", minutes, MAX_MINUTES);
+    }
+    return chosen;
   }
 
   private int countRuns(SearchMethod chosen, double combinations) {
@@ -168,12 +221,12 @@ public record SearchRequest(
     }
   }
 
-  private static TrainyardException invalid(String field, ReasonCode code, Object... values) {
+  static TrainyardException invalid(String field, ReasonCode code, Object... values) {
     return TrainyardException.ofField(
         ErrorCode.INVALID_REQUEST, field, CodedReason.of(code, values));
   }
 
-  private static TrainyardException invalid(String field, String detail) {
+  static TrainyardException invalid(String field, String detail) {
     return TrainyardException.ofField(ErrorCode.INVALID_REQUEST, field, detail);
   }
 }

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * @param ranges their values, by key, in the order of the request
  */
 public record SearchSpace(Map<String, SearchRange> ranges) {
+  private static final int MAX_PLACEHOLDERS = 20;
+
   public SearchSpace {
     ranges = Collections.unmodifiableMap(new LinkedHashMap<>(ranges));
   }
@@ -37,6 +39,29 @@ public record SearchSpace(Map<String, SearchRange> ranges) {
         throw invalid(ErrorCode.INVALID_REQUEST, key, key + " is given twice.");
       }
     });
+    return of(ranges);
+  }
+
+  /** Reads the space of a search over a script, whose keys are the names of its placeholders. */
+  public static SearchSpace ofScript(Map<String, String> space) {
+    if (space.size() > MAX_PLACEHOLDERS) {
+      throw SearchRequest.invalid(
+          "space", "A search can vary at most " + MAX_PLACEHOLDERS + " values.");
+    }
+    Map<String, SearchRange> ranges = new LinkedHashMap<>();
+    space.forEach((name, text) -> {
+      if (!CommandTemplate.NAME.matcher(name).matches()) {
+        throw SearchRequest.invalid(
+            "space",
+            "\"%s\" is no name for a value. Use a letter, and then up to 99 letters, digits, _, . and -."
+                .formatted(Words.printable(name)));
+      }
+      ranges.put(name, SearchRange.parse(name, text == null ? "" : text));
+    });
+    return of(ranges);
+  }
+
+  private static SearchSpace of(Map<String, SearchRange> ranges) {
     if (ranges.isEmpty()) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST, "space", CodedReason.of(ReasonCode.SEARCH_WITHOUT_SETTINGS));

@@ -2,7 +2,7 @@ package io.trainyard.contract.search;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.run.RunSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param datasetId the dataset of all trials; null if the first attempt of each trial looks it up,
  *     because MNIST was not stored yet
  * @param priority priority of the trials in the queue
+ * @param goal null unless the trials are scripts
+ * @param seed for the draws of a search over a script; the others use that of {@code run}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchSpec(
@@ -25,23 +27,37 @@ public record SearchSpec(
     Map<String, String> space,
     int runs,
     @Nullable Integer minutes,
-    TrainingSpec run,
+    RunSpec run,
     @Nullable String datasetId,
-    int priority) {
+    int priority,
+    @Nullable SearchGoal goal,
+    @Nullable Long seed) {
   public SearchSpec {
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
+  }
+
+  /** Creates the settings of a search whose trials are trainings. */
+  public SearchSpec(
+      SearchMethod method,
+      Map<String, String> space,
+      int runs,
+      @Nullable Integer minutes,
+      RunSpec run,
+      @Nullable String datasetId,
+      int priority) {
+    this(method, space, runs, minutes, run, datasetId, priority, null, null);
   }
 
   /** The highest learning rate of a trial. */
   public double highestLearningRate() {
     SearchRange varied =
-        SearchSpace.parse(space, run.model())
+        SearchSpace.parse(space, run.training().model())
             .ranges()
             .get(HyperparameterCatalog.LEARNING_RATE.key());
-    return varied == null ? run.hyperparameters().learningRate() : varied.highest();
+    return varied == null ? run.training().hyperparameters().learningRate() : varied.highest();
   }
 
   public SearchSpec withName(String name) {
-    return new SearchSpec(method, space, runs, minutes, run.withName(name), datasetId, priority);
+    return new SearchSpec(method, space, runs, minutes, run.withName(name), datasetId, priority, goal, seed);
   }
 }

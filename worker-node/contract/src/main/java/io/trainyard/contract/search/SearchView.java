@@ -1,5 +1,7 @@
 package io.trainyard.contract.search;
 
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.error.CodedReason;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
@@ -22,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * A search in REST answers.
  *
  * @param reason a sentence that explains the state
- * @param dataset the requested id or name
+ * @param dataset the requested id or name; empty for a script
  * @param space the hyperparameters that vary, as they were requested
  * @param runs number of trials that the search makes at most
- * @param epochs maximum number of epochs of a trial
+ * @param epochs maximum number of epochs of a trial; 0 while it is unknown
  * @param epochsTrained completed epochs of all trials
  * @param activeSeconds time since the first trial was submitted, without pauses
  * @param bestRunId the trial with the best validation accuracy so far
@@ -41,6 +43,11 @@ import org.jspecify.annotations.Nullable;
  * @param finalRunIds the runs that it has submitted after its trials; they are no trials
  * @param conclusion null until it has finished, and if there is no default run to compare with
  * @param submittedBy the name of a person; null for the host
+ * @param script with its placeholders, and without its secrets; null if the trials are trainings. A
+ *     search over a script has a goal in place of a model and a dataset, and counts each logged
+ *     value of the goal as an epoch
+ * @param bestValue the goal's last value in the best trial
+ * @param codedReason why a search over a script waits or has given up; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -48,8 +55,8 @@ public record SearchView(
     @Nullable String name,
     SearchState state,
     String reason,
-    ModelType model,
-    String dataset,
+    @Nullable ModelType model,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String dataset,
     SearchMethod method,
     Map<String, String> space,
     int runs,
@@ -73,9 +80,14 @@ public record SearchView(
     @Nullable LabelKind predict,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> finalRunIds,
     @Nullable SearchConclusion conclusion,
-    @Nullable String submittedBy) {
+    @Nullable String submittedBy,
+    @Nullable ScriptSpec script,
+    @Nullable SearchGoal goal,
+    @Nullable Double bestValue,
+    @Nullable CodedReason codedReason) {
 
   public SearchView {
+    dataset = dataset == null ? "" : dataset;
     withinNoise = withinNoise == null ? List.of() : List.copyOf(withinNoise);
     finalRunIds = finalRunIds == null ? List.of() : List.copyOf(finalRunIds);
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
@@ -106,6 +118,13 @@ public record SearchView(
   public @Nullable Score bestScore() {
     Score best = Score.of(bestAccuracy, bestError);
     return best == null ? null : best.as(scoreMetric());
+  }
+
+  /** Orders its trials by their scores or values, and puts those without one last. */
+  public Comparator<TrialView> bestFirst() {
+    return goal == null
+        ? Comparator.comparing(TrialView::validationScore, Score.BEST_FIRST)
+        : Comparator.comparing(TrialView::value, goal.bestFirst());
   }
 
   public LabelKind labelKind() {

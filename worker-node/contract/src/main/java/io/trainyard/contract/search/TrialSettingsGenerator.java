@@ -1,5 +1,8 @@
 package io.trainyard.contract.search;
 
+import io.trainyard.contract.run.ScriptRunSpec;
+import java.util.Objects;
+import java.util.Optional;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -32,10 +35,18 @@ public final class TrialSettingsGenerator {
    * fewer than the search wants if its space does not have more.
    */
   public static List<Map<String, Object>> all(SearchSpec search) {
-    SearchSpace space = SearchSpace.parse(search.space(), search.run().model());
+    Optional<TrainingSpec> training = search.run().asTraining();
+    SearchSpace space =
+        training
+            .map(common -> SearchSpace.parse(search.space(), common.model()))
+            .orElseGet(() -> SearchSpace.ofScript(search.space()));
+    long seed =
+        training
+            .map(common -> common.hyperparameters().seed())
+            .orElse(Objects.requireNonNullElse(search.seed(), 0L));
     return search.method() == SearchMethod.GRID
         ? grid(space, search.runs())
-        : draws(space, search.runs(), search.run().hyperparameters().seed());
+        : draws(space, search.runs(), seed);
   }
 
   private static List<Map<String, Object>> draws(SearchSpace space, int count, long seed) {
@@ -75,7 +86,7 @@ public final class TrialSettingsGenerator {
    * @param values one element of {@link #all}
    */
   public static TrainingSpec run(SearchSpec search, int number, Map<String, Object> values) {
-    TrainingSpec common = search.run();
+    TrainingSpec common = search.run().training();
     Hyperparameters base = common.hyperparameters();
     Map<String, Object> additional = LayerSettings.merged(base.additional(), values);
     Long epochs = (Long) additional.remove(HyperparameterCatalog.EPOCHS.key());
@@ -98,6 +109,16 @@ public final class TrialSettingsGenerator {
         .toSpec(common.model())
         .derivedFrom(common)
         .withPredict(common.predict());
+  }
+
+  /** Like {@link #run}, for a search over a script. */
+  public static ScriptRunSpec script(ScriptRunSpec common, int number, Map<String, Object> values) {
+    List<String> command = new CommandTemplate(common.script().command()).fill(values);
+    return new ScriptRunSpec(
+        common.script().withCommand(command),
+        nameOf(common.name(), number),
+        common.tags(),
+        common.submittedBy());
   }
 
   private static @Nullable String nameOf(@Nullable String search, int number) {

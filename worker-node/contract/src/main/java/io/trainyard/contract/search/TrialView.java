@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param validationError mean absolute error on the validation split; null unless the label is a
  *     number
  * @param testError mean absolute error on the test split; null unless the label is a number
+ * @param value the last reported value of a script's goal; null unless it is finite
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TrialView(
@@ -34,7 +35,8 @@ public record TrialView(
     @Nullable Double testAccuracy,
     @Nullable CodedReason codedReason,
     @Nullable Double validationError,
-    @Nullable Double testError) {
+    @Nullable Double testError,
+    @Nullable Double value) {
   public TrialView {
     settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
   }

@@ -23,8 +23,8 @@ class SearchRequestTest {
 
     assertThat(spec.method()).isEqualTo(SearchMethod.ASHA);
     assertThat(spec.runs()).isEqualTo(20);
-    assertThat(spec.run().hyperparameters().epochs()).isEqualTo(9);
-    assertThat(spec.run().workers()).isEqualTo(1);
+    assertThat(spec.run().training().hyperparameters().epochs()).isEqualTo(9);
+    assertThat(spec.run().training().workers()).isEqualTo(1);
     assertThat(spec.priority()).isEqualTo(-100);
   }
 

@@ -58,6 +58,6 @@ class SearchViewTest {
         null,
         List.of(),
         null,
-        null);
+        null, null, null, null, null);
   }
 }

@@ -1,5 +1,11 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.search.ScriptSearch;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.node.lookup.RunErrors;
+import java.util.Objects;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -59,12 +65,14 @@ public final class SearchService implements Searches {
   private final RunSettings settings;
   private final BiFunction<Run, RunRegistry, StateExplanation> reasons;
   private final Consumer<String> runRemoval;
+  private final BiFunction<ScriptRequest, @Nullable String, ScriptRequest> archives;
   private final Clock clock;
   private final RunNaming naming = new RunNaming();
 
   /**
    * @param reasons why a run is in its state, as users see it
    * @param runRemoval removes the run with an id
+   * @param archives checks that a person has sent the archives of a script, and adds their sizes
    */
   public SearchService(
       Journal journal,
@@ -72,12 +80,14 @@ public final class SearchService implements Searches {
       RunSettings settings,
       BiFunction<Run, RunRegistry, StateExplanation> reasons,
       Consumer<String> runRemoval,
+      BiFunction<ScriptRequest, @Nullable String, ScriptRequest> archives,
       Clock clock) {
     this.journal = journal;
     this.datasets = new DatasetFinder(datasets);
     this.settings = settings;
     this.reasons = reasons;
     this.runRemoval = runRemoval;
+    this.archives = archives;
     this.clock = clock;
   }
 
@@ -107,6 +117,12 @@ public final class SearchService implements Searches {
 
   private RunRegistry submitNamed(
       String id, SearchRequest request, String hash, @Nullable String person) {
+    ScriptSearch script = request.script();
+    if (script != null) {
+      ScriptRunSpec common = runOf(script, person);
+      String stem = common.script().title().replaceFirst("(?<=.)\\.py$", "");
+      return submitNamed(new SearchSubmitted(id, request.toScriptSpec(common), hash, null), stem);
+    }
     DatasetFinder.Found found = datasets.find(request.dataset(), /* needed= */ true);
     Optional<TrainingData> dataset = found.stored();
     SearchSpec spec = check(request, found, person);
@@ -114,16 +130,51 @@ public final class SearchService implements Searches {
         dataset
             .flatMap(known -> new SearchFinalChoice(settings, known).of(request, spec))
             .orElse(null);
-    if (spec.run().name() != null) {
-      return append(new SearchSubmitted(id, spec, hash, last)).registry();
+    String stem = dataset.map(known -> known.view().name()).orElse(spec.run().training().dataset());
+    return submitNamed(new SearchSubmitted(id, spec, hash, last), stem);
+  }
+
+  private RunRegistry submitNamed(SearchSubmitted event, String stem) {
+    if (event.spec().run().name() != null) {
+      return append(event).registry();
     }
-    String stem = dataset.map(known -> known.view().name()).orElse(spec.run().dataset());
     String name = naming.reserveForSearch(stem, journal.registry());
     try {
-      return append(new SearchSubmitted(id, spec.withName(name), hash, last)).registry();
+      return append(new SearchSubmitted(event.searchId(), event.spec().withName(name), event.requestHash(), event.searchFinal())).registry();
     } finally {
       naming.release(name);
     }
+  }
+
+  private ScriptRunSpec runOf(ScriptSearch search, @Nullable String person) {
+    ScriptRequest request = search.script();
+    String from = search.from();
+    ScriptSpec script =
+        from == null ? request.script() : ownScript(from, person).edited(request.script().command());
+    if (script.job() == null) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST,
+          "script",
+          "A search needs the folder of its script, which only a queued run has. Start it there"
+              + " with `trainyard search --set NAME=VALUES --maximize METRIC -- COMMAND`.");
+    }
+    ScriptRequest sized = archives.apply(new ScriptRequest(script, null, null), person);
+    List<String> tags = Objects.requireNonNullElse(request.tags(), List.of());
+    return new ScriptRunSpec(sized.script(), request.name(), tags, person);
+  }
+
+  /** The trials get its secrets, so not even the host may use the run of another person. */
+  private ScriptSpec ownScript(String runId, @Nullable String person) {
+    Run run = journal.registry().find(runId).orElseThrow(() -> RunErrors.notFound(runId));
+    return run.spec()
+        .asScript()
+        .filter(_ -> run.submission().origin() == null)
+        .filter(_ -> Objects.equals(run.spec().submittedBy(), person))
+        .orElseThrow(() ->
+            TrainyardException.ofField(
+                ErrorCode.INVALID_REQUEST,
+                "from",
+                "A search can begin only with a script that you have queued in this cluster."));
   }
 
   /** Checks each trial now, so that none fails later because of its settings. */

@@ -1,5 +1,7 @@
 package io.trainyard.node.script;
 
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.Search;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -97,7 +99,7 @@ public final class ScriptArchives {
   }
 
   /** Returns the request with the true sizes of its archives. */
-  ScriptRequest checked(ScriptRequest request, @Nullable String person) {
+  public ScriptRequest checked(ScriptRequest request, @Nullable String person) {
     ScriptSpec spec = request.script();
     ScriptJob job = spec.job();
     if (job == null) {
@@ -125,11 +127,16 @@ public final class ScriptArchives {
 
   /** An imported run proves nothing, because its file can name any hash. */
   private Set<String> named(@Nullable String person) {
-    return storage.registry().get().runs().values().stream()
+    RunRegistry registry = storage.registry().get();
+    Stream<String> ofSearches =
+        registry.searches().active().stream()
+            .filter(search -> Objects.equals(search.spec().run().submittedBy(), person))
+            .flatMap(Search::archives);
+    Stream<String> ofRuns = registry.runs().values().stream()
         .filter(run -> run.submission().origin() == null)
         .filter(run -> Objects.equals(run.spec().submittedBy(), person))
         .flatMap(run -> run.job().stream())
-        .flatMap(ScriptJob::archives)
-        .collect(Collectors.toSet());
+        .flatMap(ScriptJob::archives);
+    return Stream.concat(ofRuns, ofSearches).collect(Collectors.toSet());
   }
 }

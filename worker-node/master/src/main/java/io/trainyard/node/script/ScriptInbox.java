@@ -1,5 +1,6 @@
 package io.trainyard.node.script;
 
+import io.trainyard.node.search.TrialMeasures;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
@@ -45,6 +46,7 @@ final class ScriptInbox {
 
   private final ScriptTelemetry telemetry;
   private final Consumer<ScriptEvent> journal;
+  private final TrialMeasures trials;
   private final Clock clock;
   private @Nullable Known cached;
   private Instant nextDiagnosis = Instant.MIN;
@@ -52,9 +54,10 @@ final class ScriptInbox {
   private volatile Instant contact;
   private volatile @Nullable ScriptSummary summary;
 
-  ScriptInbox(ScriptTelemetry telemetry, Consumer<ScriptEvent> journal, Clock clock) {
+  ScriptInbox(ScriptTelemetry telemetry, Consumer<ScriptEvent> journal, TrialMeasures trials, Clock clock) {
     this.telemetry = telemetry;
     this.journal = journal;
+    this.trials = trials;
     this.clock = clock;
     this.contact = clock.instant();
   }
@@ -111,6 +114,7 @@ final class ScriptInbox {
         addLines(run, batch.output(), lines);
         Instant now = clock.instant();
         List<ScriptPoint> kept = filter.points(sent);
+        trials.report(run, known.progress().series(), kept, /* ended= */ false);
         // Packing takes longer than all the rest, so unchanged points keep their packed form.
         ScriptBatch stored = kept.equals(sent) ? batch : batch.withPoints(PackedPoints.of(kept));
         metrics.add(known.progress().add(run, stored, kept, isDiagnosisDue(), now));
@@ -152,6 +156,7 @@ final class ScriptInbox {
   /** Writes the last values and the findings into the journal, unless it has them. */
   synchronized void conclude(Run run) {
     Known known = known(run);
+    trials.report(run, known.progress().series(), List.of(), /* ended= */ true);
     var _ = known.progress().diagnose(true);
     ScriptSummary last = known.progress().summary();
     cached = null;

@@ -1,5 +1,6 @@
 package io.trainyard.node.script;
 
+import io.trainyard.node.search.TrialMeasures;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.series.SeriesSample;
@@ -47,7 +48,7 @@ public final class ScriptTracker {
   }
 
   ScriptInbox inbox(Run run) {
-    return inboxes.computeIfAbsent(run.id(), id -> new ScriptInbox(telemetry, this::append, clock));
+    return inboxes.computeIfAbsent(run.id(), id -> new ScriptInbox(telemetry, this::append, new TrialMeasures(journal), clock));
   }
 
   void append(ScriptEvent event) {

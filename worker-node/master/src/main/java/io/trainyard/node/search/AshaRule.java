@@ -1,5 +1,8 @@
 package io.trainyard.node.search;
 
+import org.jspecify.annotations.Nullable;
+import io.trainyard.contract.search.SearchGoal;
+import java.util.Objects;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.node.run.Search;
 import io.trainyard.node.run.SearchTrial;
@@ -31,13 +34,29 @@ final class AshaRule {
 
   /** Why the trial must stop; empty if it continues. */
   static Optional<TrialEndReason> reasonToStop(Search search, SearchTrial trial) {
+    return firstWorse(search, trial, search.spec().run().training().hyperparameters().epochs())
+        .map(report -> new TrialEndReason.Worse(report.score(), report.epoch()));
+  }
+
+  /**
+   * Why a script must stop. One that has logged all its values may still be saving its model.
+   *
+   * @param values how often a whole trial logs the goal; 0 if that is unknown
+   */
+  static Optional<TrialEndReason> reasonToStop(Search search, SearchTrial trial, int values) {
+    String metric = Objects.requireNonNull(search.spec().goal()).metric();
+    return firstWorse(search, trial, values)
+        .filter(_ -> trial.lastEpoch() < values)
+        .map(report -> new TrialEndReason.WorseScript(metric, report.score().value(), report.epoch()));
+  }
+
+  private static Optional<Report> firstWorse(Search search, SearchTrial trial, int epochs) {
     if (search.spec().method() != SearchMethod.ASHA) {
       return Optional.empty();
     }
-    return rungs(search.spec().run().hyperparameters().epochs()).stream()
+    return rungs(epochs).stream()
         .flatMap(rung -> trial.reportFrom(rung).filter(own -> isWorse(search, rung, own)).stream())
-        .findFirst()
-        .map(report -> new TrialEndReason.Worse(report.score(), report.epoch()));
+        .findFirst();
   }
 
   /** Depends only on earlier reports, so each master comes to the same result at any time. */
@@ -47,11 +66,15 @@ final class AshaRule {
             .flatMap(trial -> trial.reportFrom(rung).stream())
             .filter(report -> report.offset() < own.offset())
             .toList();
-    long better = earlier.stream().filter(report -> isAtLeastAsGood(report, own)).count();
+    long better = earlier.stream().filter(report -> beats(search.spec().goal(), report, own)).count();
     return better >= Math.max(1, (earlier.size() + 1) / REDUCTION);
   }
 
-  private static boolean isAtLeastAsGood(Report report, Report own) {
+  /** A tie stops no script, because an argument such as a decay may have had no effect yet. */
+  private static boolean beats(@Nullable SearchGoal goal, Report report, Report own) {
+    if (goal != null) {
+      return goal.bestFirst().compare(report.score().value(), own.score().value()) < 0;
+    }
     return report.score().isBetterThan(own.score())
         || (report.score().equals(own.score()) && report.loss() <= own.loss());
   }

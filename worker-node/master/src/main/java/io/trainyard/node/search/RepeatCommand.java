@@ -1,5 +1,9 @@
 package io.trainyard.node.search;
 
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptJob;
+import java.util.Objects;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -25,6 +29,9 @@ final class RepeatCommand {
   private RepeatCommand() {}
 
   static String of(Run trial, Search search) {
+    if (trial.spec() instanceof ScriptRunSpec run) {
+      return of(run.script().masked());
+    }
     TrainingSpec spec = trial.training();
     List<String> words = new ArrayList<>();
     // The encoder decides the model type.
@@ -45,6 +52,24 @@ final class RepeatCommand {
     return String.join(" ", words);
   }
 
+  /** The folders of the submitter are not known here. */
+  private static String of(ScriptSpec script) {
+    ScriptJob job = Objects.requireNonNull(script.job());
+    List<String> words = new ArrayList<>(List.of("trainyard run --queue"));
+    if (job.gpus() > 0) {
+      words.add("--gpus " + job.gpus());
+    }
+    if (job.data() != null) {
+      words.add("--data " + quoted(Objects.requireNonNullElse(job.dataPath(), "data")));
+    }
+    job.variables().keySet().stream()
+        .filter(name -> !ScriptJob.NO_HOOKS.containsKey(name))
+        .forEach(name -> words.add("--env " + name));
+    words.add("--");
+    script.command().forEach(word -> words.add(quoted(word)));
+    return String.join(" ", words);
+  }
+
   /** A run on version 1 records the plain name, which means a later version once there is one. */
   static String sameVersion(String ref, @Nullable String id) {
     if (id == null
@@ -59,7 +84,7 @@ final class RepeatCommand {
 
   /** A trial omits its model type's defaults, but the command starts from those of the dataset. */
   private static boolean followsDataset(HyperparameterDefinition<?> known, Search search) {
-    TrainingSpec common = search.spec().run();
+    TrainingSpec common = search.spec().run().training();
     SearchFinal last = search.submission().searchFinal();
     boolean ofPictures =
         last != null

@@ -71,7 +71,7 @@ public record SearchPlan(RunRegistry registry, Capacity capacity) {
     List<Run> trials =
         new ArrayList<>(
             dispatched.stream()
-                .filter(run -> run.submission().trial() != null && isWanted(run))
+                .filter(run -> run.submission().trial() != null && !run.isScript() && isWanted(run))
                 .sorted(
                     Comparator.comparingInt(Run::priority)
                         .thenComparing(Run::submittedOffset, Comparator.reverseOrder()))
@@ -162,6 +162,11 @@ public record SearchPlan(RunRegistry registry, Capacity capacity) {
   /** Paused trials are resumed before new ones start. */
   private Optional<RunEvent> next(Search search) {
     if (search.phase() != Phase.RUNNING && search.phase() != Phase.FINISHING) {
+      return Optional.empty();
+    }
+    // A free worker may not be able to run the script, and then the trials would pile up.
+    if (search.isScript()
+        && registry.trialRuns(search).anyMatch(run -> run.phase() instanceof RunPhase.Queued)) {
       return Optional.empty();
     }
     return registry

@@ -1,5 +1,8 @@
 package io.trainyard.node.search;
 
+import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -62,20 +65,28 @@ public final class SearchViews {
   private static SearchView view(
       Search search, RunRegistry registry, List<TrialView> trials, Instant now) {
     SearchSpec spec = search.spec();
-    Optional<BestTrial> best = BestTrial.soFar(search, registry);
+    Optional<TrainingSpec> training = spec.run().asTraining();
+    Optional<ScriptTrials> scripts =
+        Optional.of(new ScriptTrials(registry, search)).filter(_ -> search.isScript());
+    Optional<BestTrial> best = training.flatMap(_ -> BestTrial.soFar(search, registry));
+    Optional<SearchTrial> bestScript = scripts.flatMap(ScriptTrials::best);
+    Optional<Run> bestRun =
+        best.map(BestTrial::run).or(() -> bestScript.flatMap(trial -> registry.find(trial.runId())));
+    Optional<StateExplanation> obstacle =
+        scripts.flatMap(all -> all.reasonToGiveUp().or(() -> waitReason(search, trials)));
     Search.End end = search.end();
     return new SearchView(
         search.id(),
         spec.run().name(),
         state(search),
-        reason(search, registry),
-        spec.run().model(),
-        spec.run().dataset(),
+        obstacle.map(StateExplanation::sentence).orElseGet(() -> reason(search, registry)),
+        training.map(TrainingSpec::model).orElse(null),
+        training.map(TrainingSpec::dataset).orElse(""),
         spec.method(),
         spec.space(),
         spec.runs(),
         spec.minutes(),
-        mostEpochs(search),
+        scripts.map(ScriptTrials::values).orElseGet(() -> mostEpochs(search)),
         search.submittedAt(),
         end == null ? null : end.at(),
         search.trials().size(),
@@ -84,19 +95,33 @@ public final class SearchViews {
             .mapToLong(trial -> epochs(trial, registry.find(trial.runId())))
             .sum(),
         activeTime(search, end == null ? now : end.at()).toSeconds(),
-        best.map(trial -> trial.run().id()).orElse(null),
+        bestRun.map(Run::id).orElse(null),
         best.map(BestTrial::score).map(Score::accuracyOf).orElse(null),
         label(search, registry),
-        best.map(trial -> RepeatCommand.of(trial.run(), search)).orElse(null),
+        bestRun.map(run -> RepeatCommand.of(run, search)).orElse(null),
         trials,
-        commonEncoder(spec),
-        spec.run().choice(),
+        training.map(_ -> commonEncoder(spec)).orElse(null),
+        training.map(TrainingSpec::choice).orElse(null),
         best.map(BestTrial::score).map(Score::errorOf).orElse(null),
         best.map(trial -> withinNoise(trial.run(), trials, registry)).orElse(List.of()),
-        spec.run().predict(),
+        training.map(TrainingSpec::predict).orElse(null),
         new FinalRuns(registry, search).runs().stream().map(Run::id).toList(),
         end == null ? null : end.event().conclusion(),
-        spec.run().submittedBy());
+        spec.run().submittedBy(),
+        spec.run().asScript().map(ScriptSpec::masked).orElse(null),
+        spec.goal(),
+        bestScript.flatMap(ScriptTrials::value).orElse(null),
+        obstacle.map(StateExplanation::coded).orElse(null));
+  }
+
+  /** The reason of a queued trial, such as a missing permission, if no other is active. */
+  private static Optional<StateExplanation> waitReason(Search search, List<TrialView> trials) {
+    List<TrialView> active = trials.stream().filter(trial -> !trial.state().isTerminal()).toList();
+    return active.stream()
+        .filter(trial -> active.size() == 1 && trial.state() == RunState.QUEUED)
+        .filter(_ -> search.end() == null && search.phase() == Search.Phase.RUNNING)
+        .map(trial -> new StateExplanation(trial.reason(), trial.codedReason()))
+        .findFirst();
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {
@@ -124,7 +149,7 @@ public final class SearchViews {
     boolean varied =
         spec.space().keySet().stream()
             .anyMatch(HyperparameterCatalog.ENCODER.key()::equalsIgnoreCase);
-    return varied ? null : Encoder.of(spec.run().hyperparameters()).map(Encoder::key).orElse(null);
+    return varied ? null : Encoder.of(spec.run().training().hyperparameters()).map(Encoder::key).orElse(null);
   }
 
   private static Duration activeTime(Search search, Instant until) {
@@ -154,7 +179,7 @@ public final class SearchViews {
 
   private static int mostEpochs(Search search) {
     String key = HyperparameterCatalog.EPOCHS.key();
-    int common = search.spec().run().hyperparameters().epochs();
+    int common = search.spec().run().training().hyperparameters().epochs();
     return search.settings().stream()
         .mapToInt(values -> ((Number) values.getOrDefault(key, common)).intValue())
         .max()
@@ -173,13 +198,26 @@ public final class SearchViews {
         run.id(),
         run.state(),
         reason.sentence(),
-        varied(search, run),
+        run.isScript() ? numbers(search.settings().get(number - 1)) : varied(search, run),
         epochs(trial, Optional.of(run)),
         BestTrial.score(run, trial).map(Score::accuracyOf).orElse(null),
         result == null ? null : Score.accuracyOf(result.testScore()),
         reason.coded(),
         BestTrial.score(run, trial).map(Score::errorOf).orElse(null),
-        result == null ? null : Score.errorOf(result.testScore()));
+        result == null ? null : Score.errorOf(result.testScore()),
+        run.isScript() ? ScriptTrials.value(trial).orElse(null) : null);
+  }
+
+  /** Options are texts, but those that are written as plain numbers should sort and plot so. */
+  private static Map<String, Object> numbers(Map<String, Object> settings) {
+    Map<String, Object> values = new LinkedHashMap<>(settings);
+    values.replaceAll((_, value) ->
+        switch (value) {
+          case String text when text.matches("0|-?[1-9]\\d{0,14}") -> Long.valueOf(text);
+          case String text when text.matches("-?\\d{1,15}(\\.\\d+|(\\.\\d+)?e-?\\d\\d?)") -> Double.valueOf(text);
+          default -> value;
+        });
+    return values;
   }
 
   /** Returns the values that the run was submitted with, for the keys that the search varies. */
@@ -213,7 +251,7 @@ public final class SearchViews {
     return switch (search.phase()) {
       case PAUSED -> "is paused until somebody resumes it";
       case CANCELLED -> "is being cancelled";
-      case FINISHING -> "the time is used up; the last trials finish their current epoch";
+      case FINISHING -> "the time is used up; the last trials " + (search.isScript() ? "run to their end" : "finish their current epoch");
       case RUNNING -> running(search, registry, submitted - active);
     };
   }
@@ -240,6 +278,7 @@ public final class SearchViews {
   }
 
   private static List<Run> active(Search search, RunRegistry registry) {
-    return registry.trialRuns(search).filter(run -> !run.hasEnded()).toList();
+    // A script can be resumed after its search has ended.
+    return registry.trialRuns(search).filter(run -> search.end() == null && !run.hasEnded()).toList();
   }
 }

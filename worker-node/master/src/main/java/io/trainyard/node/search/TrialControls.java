@@ -47,6 +47,9 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
     if (active.isEmpty() && !search.hasNextTrial()) {
       return afterTrials();
     }
+    if (search.isScript()) {
+      return ofScripts(active);
+    }
     return switch (search.phase()) {
       case RUNNING ->
           isTimeUsedUp()
@@ -56,6 +59,26 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
       case FINISHING -> requests(active, TrialControls::finish);
       case CANCELLED -> requests(active, TrialControls::cancel);
     };
+  }
+
+  /** A script can be neither paused nor shortened, so one that has started may run to its end. */
+  private List<JournalEvent> ofScripts(List<ActiveTrial> active) {
+    ScriptTrials scripts = new ScriptTrials(registry, search);
+    if (search.phase() == Search.Phase.CANCELLED) {
+      return requests(active, TrialControls::cancel);
+    } else if (scripts.reasonToGiveUp().isPresent()) {
+      return List.of(new SearchControlled(search.id(), SearchAction.CANCEL));
+    } else if (search.phase() == Search.Phase.RUNNING && isTimeUsedUp()) {
+      return List.of(new SearchControlled(search.id(), SearchAction.FINISH));
+    }
+    int values = scripts.values();
+    return requests(
+        active,
+        trial ->
+            search.phase() == Search.Phase.FINISHING && !trial.isHeld()
+                ? Optional.of(cancel(trial.run(), TrialEndReason.Cancelled.TIME_UP))
+                : AshaRule.reasonToStop(search, trial.trial(), values)
+                    .map(why -> cancel(trial.run(), why)));
   }
 
   private List<JournalEvent> afterTrials() {
@@ -145,6 +168,10 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
   }
 
   private JournalEvent end(FinalRuns last) {
+    if (search.isScript()) {
+      String best = new ScriptTrials(registry, search).best().map(SearchTrial::runId).orElse(null);
+      return new SearchEnded(search.id(), best, null, null);
+    }
     Optional<Run> best =
         search.phase() == Search.Phase.CANCELLED
             ? Optional.empty()

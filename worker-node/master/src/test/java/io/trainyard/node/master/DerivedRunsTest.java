@@ -112,7 +112,7 @@ class DerivedRunsTest {
                 search.space(),
                 search.runs(),
                 search.minutes(),
-                search.run().withChoice(weaker.choice()),
+                search.run().training().withChoice(weaker.choice()),
                 search.datasetId(),
                 search.priority()))
         .runningTrial()

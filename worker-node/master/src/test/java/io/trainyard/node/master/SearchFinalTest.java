@@ -53,6 +53,7 @@ class SearchFinalTest {
           means.settings(),
           (run, registry) -> StateExplanation.of(run),
           run -> {},
+          (script, _) -> script,
           Clock.systemUTC());
 
   private String model = "auto";

@@ -46,6 +46,7 @@ class SearchServiceTest {
           new FakeResources().settings(),
           (run, registry) -> StateExplanation.of(run),
           run -> journal.append(new Removed(run)).join(),
+          (script, _) -> script,
           Clock.systemUTC());
 
   private static SearchRequest request(Map<String, String> space) {

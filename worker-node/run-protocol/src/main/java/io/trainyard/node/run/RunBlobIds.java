@@ -12,7 +12,10 @@ public final class RunBlobIds {
   private RunBlobIds() {}
 
   public static Set<String> of(RunRegistry registry) {
-    return registry.runs().values().stream().flatMap(RunBlobIds::of).collect(Collectors.toSet());
+    return Stream.concat(
+            registry.runs().values().stream().flatMap(RunBlobIds::of),
+            registry.searches().active().stream().flatMap(Search::archives))
+        .collect(Collectors.toSet());
   }
 
   /**

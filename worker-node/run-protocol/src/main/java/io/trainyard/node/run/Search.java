@@ -1,8 +1,12 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptJob;
+import java.util.stream.Stream;
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
-import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.contract.team.Person;
@@ -73,6 +77,15 @@ public record Search(
     return submission.spec();
   }
 
+  public boolean isScript() {
+    return spec().run() instanceof ScriptRunSpec;
+  }
+
+  /** The folder and the data that its further trials need. */
+  public Stream<String> archives() {
+    return spec().run().asScript().map(ScriptSpec::job).stream().flatMap(ScriptJob::archives);
+  }
+
   public boolean hasNextTrial() {
     return (phase == Phase.RUNNING || phase == Phase.PAUSED) && trials.size() < settings.size();
   }
@@ -83,7 +96,10 @@ public record Search(
   }
 
   /** Returns the settings of the next trial; call only if there is one. */
-  public TrainingSpec nextRun() {
+  public RunSpec nextRun() {
+    if (spec().run() instanceof ScriptRunSpec script) {
+      return TrialSettingsGenerator.script(script, nextNumber(), settings.get(trials.size()));
+    }
     return TrialSettingsGenerator.run(spec(), nextNumber(), settings.get(trials.size()))
         .by(spec().run().submittedBy());
   }

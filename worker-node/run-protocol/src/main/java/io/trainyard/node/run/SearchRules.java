@@ -1,5 +1,11 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.journal.JournalEvent.TrialMeasured;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.search.CommandTemplate;
+import java.util.HashMap;
+import java.util.Map;
 import io.trainyard.contract.journal.JournalEvent.SearchControlled;
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
@@ -33,6 +39,9 @@ final class SearchRules {
       return Transition.ignored(
           registry, known.isEmpty() ? "there is no such search" : "the search has ended");
     }
+    if (event instanceof TrialMeasured measured) {
+      return measure(registry, known.get(), measured, entry.offset());
+    }
     return event instanceof SearchControlled controlled
         ? control(registry, known.get(), controlled, entry.appendedAt())
         : end(registry, known.get(), (SearchEnded) event, entry.appendedAt());
@@ -40,6 +49,19 @@ final class SearchRules {
 
   private static Transition counted(RunRegistry registry, Search search) {
     return Transition.counted(registry.with(search));
+  }
+
+  private static Transition measure(
+      RunRegistry registry, Search search, TrialMeasured event, long offset) {
+    int index = event.trial() - 1;
+    if (!search.isScript() || index < 0 || index >= search.trials().size()) {
+      return Transition.ignored(registry, "the search has no such script");
+    }
+    SearchTrial trial = search.trials().get(index);
+    var report = new SearchTrial.Report(event.count(), ScoreMetric.LOSS.of(event.value()), 0, offset);
+    return trial.advances(event.count())
+        ? counted(registry, search.with(search.trials().with(index, trial.with(report))))
+        : Transition.ignored(registry, "the value was reported before");
   }
 
   private static Transition control(
@@ -111,9 +133,18 @@ final class SearchRules {
         : Optional.of("it is not the next trial of the search");
   }
 
-  /** Adds a trial that {@link #refuseTrial} does not refuse, and fixes its dataset. */
+  /** Adds a trial that {@link #refuseTrial} does not refuse, and fixes its dataset or settings. */
   static RunRegistry addTrial(RunRegistry registry, Run run, Trial trial) {
     Search search = registry.searches().find(trial.searchId()).orElseThrow();
+    ScriptView script = run.script();
+    if (script != null) {
+      Map<String, String> config = new HashMap<>();
+      search
+          .settings()
+          .get(trial.number() - 1)
+          .forEach((name, value) -> config.put(name, CommandTemplate.text(value)));
+      return registry.with(run.with(script.withConfig(config))).with(search.plusTrial(run));
+    }
     String dataset = search.spec().datasetId();
     return registry
         .with(dataset == null ? run : run.withDataset(dataset))
@@ -130,7 +161,7 @@ final class SearchRules {
     if (!trial.advances(event.epoch())) {
       return context.ignored("the epoch was reported before");
     }
-    SearchTrial next = trial.with(event, context.entry().offset());
+    SearchTrial next = trial.with(new SearchTrial.Report(event.epoch(), event.validationScore(), event.validationLoss(), context.entry().offset()));
     return counted(context.registry(), search.with(search.trials().with(place.number() - 1, next)));
   }
 }

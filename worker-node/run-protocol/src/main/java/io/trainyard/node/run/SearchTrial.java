@@ -1,6 +1,5 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.journal.JournalEvent.TrialReported;
 import io.trainyard.contract.score.Score;
 import java.util.Optional;
 import org.pcollections.PVector;
@@ -9,7 +8,7 @@ import org.pcollections.TreePVector;
 /**
  * A trial of a search. It stays here after its run was removed. Immutable.
  *
- * @param epochs number of epochs that it was submitted with
+ * @param epochs number of epochs that it was submitted with; 1 for a script
  * @param reports the first report of each epoch, in order
  */
 public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
@@ -17,15 +16,16 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
   private static final int MAX_REPORTS = 100;
 
   /**
-   * The validation after an epoch.
+   * The validation after an epoch. For a script, the epoch counts the values of the goal, and the
+   * score only holds the value: the goal says which of two is better.
    *
    * @param offset journal offset of the report, which orders the reports of all trials
    */
   public record Report(int epoch, Score score, double loss, long offset) {}
 
   public static SearchTrial submitted(Run run) {
-    return new SearchTrial(
-        run.id(), run.training().hyperparameters().epochs(), TreePVector.empty());
+    int epochs = run.isScript() ? 1 : run.training().hyperparameters().epochs();
+    return new SearchTrial(run.id(), epochs, TreePVector.empty());
   }
 
   /** Returns whether its worker should report the epoch. */
@@ -39,9 +39,7 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
     return epoch > lastEpoch();
   }
 
-  SearchTrial with(TrialReported event, long offset) {
-    Report report =
-        new Report(event.epoch(), event.validationScore(), event.validationLoss(), offset);
+  SearchTrial with(Report report) {
     return new SearchTrial(runId, epochs, reports.plus(report));
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.score.Score;
@@ -42,6 +43,19 @@ public sealed interface TrialEndReason {
       return BigDecimal.valueOf(100 * score.value())
           .setScale(1, RoundingMode.HALF_UP)
           .doubleValue();
+    }
+  }
+
+  /** ASHA has stopped a script because of the value that it has logged as number {@code count}. */
+  record WorseScript(String metric, double value, int count) implements TrialEndReason {
+    @Override
+    public String sentence() {
+      return "was stopped by its search: " + coded().sentence();
+    }
+
+    @Override
+    public CodedReason coded() {
+      return CodedReason.of(ReasonCode.WORSE_SCRIPT_TRIAL, metric, SearchGoal.text(value), count);
     }
   }
 

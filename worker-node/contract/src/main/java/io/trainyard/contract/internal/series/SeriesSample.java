@@ -84,6 +84,12 @@ public final class SeriesSample {
     return Collections.unmodifiableSet(curves.keySet());
   }
 
+  /** How many values were logged under a name. */
+  public long count(String name) {
+    ThinnedCurve curve = curves.get(name);
+    return curve == null ? 0 : curve.count();
+  }
+
   public double last(String name) {
     return Objects.requireNonNull(curves.get(name)).last();
   }

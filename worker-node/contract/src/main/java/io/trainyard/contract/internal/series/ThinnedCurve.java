@@ -164,4 +164,8 @@ final class ThinnedCurve {
       finer.forEach(this::append);
     }
   }
+
+  long count() {
+    return count;
+  }
 }

@@ -43,11 +43,15 @@ public record ModelNames(Sentences sentences) {
   }
 
   public String of(SearchView search) {
+    ModelType model = search.model();
+    if (model == null) {
+      return Objects.requireNonNull(search.script()).title();
+    }
     if (!search.labelKind().hasBoxes()
         && search.space().containsKey(HyperparameterCatalog.ENCODER.key())) {
       return sentences.get("model.pretrained");
     }
-    return of(search.labelKind(), search.model(), search.encoder(), false, false);
+    return of(search.labelKind(), model, search.encoder(), false, false);
   }
 
   /** A model that finds objects is called a detector, because its model type says nothing. */

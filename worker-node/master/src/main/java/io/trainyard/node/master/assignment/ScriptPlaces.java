@@ -69,8 +69,9 @@ final class ScriptPlaces {
         || workers.stream().anyMatch(worker -> fits(worker, run) && !hasRunOfUser(worker));
   }
 
+  /** A script counts also as a trial, because it cannot pause. */
   private boolean hasRunOfUser(Heartbeat.OfWorker worker) {
-    return runsOn(worker).anyMatch(run -> run.submission().trial() == null);
+    return runsOn(worker).anyMatch(run -> run.submission().trial() == null || run.isScript());
   }
 
   private Stream<Run> runsOn(Heartbeat.OfWorker worker) {

@@ -216,7 +216,7 @@ class SearchSchedulerTest {
   @Test
   void labelsTheBestModelAtTheEnd() {
     SearchSpec usual = SearchScenario.spec(SearchMethod.RANDOM, 2);
-    Hyperparameters settings = usual.run().hyperparameters();
+    Hyperparameters settings = usual.run().training().hyperparameters();
     TrainingSpec named =
         TrainingSpec.of(ModelType.MLP, "mnist", settings, "My digits", List.of(), 1);
     scenario
