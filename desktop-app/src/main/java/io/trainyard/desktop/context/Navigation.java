@@ -14,7 +14,7 @@ public interface Navigation {
 
   void openSearch(String searchId);
 
-  /** Opens the comparison of two to ten runs. */
+  /** Opens the comparison of 2 to 50 runs. */
   void compare(List<String> runIds);
 
   /** Opens the New training page with this dataset selected. */

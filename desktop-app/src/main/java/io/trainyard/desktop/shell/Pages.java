@@ -50,10 +50,15 @@ final class Pages implements AutoCloseable {
     };
   }
 
-  RunPage run() {
+  /** Returns the page of a visit, with its run if it has one. */
+  Page of(PageHistory.Visit visit) {
+    if (visit.runId() == null) {
+      return get(visit.page());
+    }
     if (run == null) {
       run = new RunPage(context, session.browser());
     }
+    run.showRun(visit.runId());
     return run;
   }
 

@@ -1,17 +1,20 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ShortcutTexts;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import javafx.geometry.Insets;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The title and the actions of the page, and the search. */
@@ -31,8 +34,12 @@ final class TopBar extends HBox {
         }
       };
   private final Button search;
+  private final Button back;
 
-  TopBar(Translations texts, Runnable find) {
+  TopBar(Translations texts, Runnable find, Runnable goBack) {
+    back = Buttons.icon(Material2AL.ARROW_BACK, texts.get("shell.back"), goBack);
+    back.setId("back");
+    setMargin(back, new Insets(0, -8, 0, -12));
     getStyleClass().add("top-bar");
     title.getStyleClass().add("page-title");
     title.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
@@ -56,10 +63,14 @@ final class TopBar extends HBox {
     inside.prefWidthProperty().bind(search.widthProperty().subtract(24));
   }
 
+  void offerBack(boolean offered) {
+    Nodes.setShown(back, offered);
+  }
+
   /** Shows the title of a page, but its state and actions only while the page is visible. */
   void show(Page page, boolean visible) {
     title.textProperty().bind(page.title());
-    getChildren().setAll(title);
+    getChildren().setAll(back, title);
     getChildren().addAll(visible ? page.titleExtras() : List.of());
     getChildren().addAll(LabelFactory.spacer(), search);
     getChildren().addAll(visible ? page.actions() : List.of());

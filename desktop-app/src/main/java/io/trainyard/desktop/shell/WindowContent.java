@@ -28,9 +28,6 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyCodeCombination;
-import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -48,6 +45,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final ApplicationSession session;
   private final Translations texts;
   private final Pages pages;
+  private final PageHistory history = new PageHistory();
   private final Access access;
   private final SideBarNotifications notifications;
   private final SideBar side;
@@ -99,7 +97,7 @@ final class WindowContent implements Navigation, AutoCloseable {
             () -> new OtherClustersCard(context, () -> start(this::startContainers)));
     side = new SideBar(context, notifications);
     search = new QuickSearch(context, this::focusContent);
-    top = new TopBar(texts, search::open);
+    top = new TopBar(texts, search::open, this::back);
     status = new StatusBar(context);
     welcome =
         new WelcomePanel(
@@ -165,25 +163,20 @@ final class WindowContent implements Navigation, AutoCloseable {
   /** Binds the keyboard shortcuts, and follows the keyboard focus. */
   void bindKeys(Scene scene) {
     contentFocus.follow(scene);
-    scene.getAccelerators().clear();
-    for (PageName name : PageName.PLACES) {
-      key(scene, KeyCode.valueOf("DIGIT" + (PageName.PLACES.indexOf(name) + 1)), () -> open(name));
-    }
-    key(scene, KeyCode.K, search::open);
-    key(scene, KeyCode.N, () -> open(PageName.TRAINING));
-    key(scene, KeyCode.COMMA, () -> open(PageName.SETTINGS));
-    scene.getAccelerators().put(new KeyCodeCombination(KeyCode.F1), () -> open(PageName.SETTINGS));
+    Shortcuts.bind(scene, this, search::open, this::back);
   }
 
-  private static void key(Scene scene, KeyCode key, Runnable action) {
-    scene.getAccelerators().put(new KeyCodeCombination(key, KeyCombination.SHORTCUT_DOWN), action);
+  private void back() {
+    history
+        .back(id -> session.connection().snapshot().get().run(id).isPresent())
+        .ifPresent(visit -> show(pages.of(visit), visit.runId()));
   }
 
   @Override
   public void open(PageName name) {
     if ((name != PageName.TRAINING && name != PageName.SEARCH) || mayTrain()) {
       pages.get(name).onOpened();
-      show(pages.get(name));
+      show(pages.get(name), null);
     }
   }
 
@@ -193,13 +186,12 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void openRun(String runId) {
-    pages.run().showRun(runId);
-    show(pages.run());
+    show(pages.of(new PageHistory.Visit(PageName.MODELS, runId)), runId);
   }
 
   @Override
   public void openSearch(String searchId) {
-    show(pages.searches());
+    show(pages.searches(), null);
     pages.searches().openSearch(searchId);
   }
 
@@ -282,7 +274,9 @@ final class WindowContent implements Navigation, AutoCloseable {
     connectionChanged();
   }
 
-  private void show(Page page) {
+  private void show(Page page, @Nullable String runId) {
+    history.add(new PageHistory.Visit(page.name(), runId));
+    top.offerBack(history.hasEarlier() && (runId != null || page.name() == PageName.COMPARE));
     search.close();
     if (visiblePage != null && !visiblePage.equals(page)) {
       visiblePage.onHidden();

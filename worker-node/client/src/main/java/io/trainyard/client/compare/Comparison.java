@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * A comparison of 2 to 10 runs.
+ * A comparison of 2 to 50 runs.
  *
  * @param outcomes one outcome for each run, in the requested order
  * @param differing only the settings in which the runs differ
@@ -27,7 +27,7 @@ public record Comparison(
     List<Ranking> rankings,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, Double>> latest) {
   public static final int MIN_RUNS = 2;
-  public static final int MAX_RUNS = 10;
+  public static final int MAX_RUNS = 50;
 
   /** This is enough, because any selection has the last, the lowest and the highest values. */
   private static final int METRIC_POINTS = 10;
