@@ -175,7 +175,7 @@ class CompareCommandTest {
 
     assertThat(cluster.run("compare", "r-1", "r-1")).isEqualTo(2);
 
-    assertThat(cluster.err()).contains("Give 2 to 10 different runs, not 1.");
+    assertThat(cluster.err()).contains("Give 2 to 50 different runs, not 1.");
   }
 
   private void serve(RunView... runs) {
