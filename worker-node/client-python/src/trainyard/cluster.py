@@ -1,7 +1,7 @@
 """The connection to a cluster."""
 
 import warnings
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
@@ -12,7 +12,7 @@ from .gateway import Gateway
 from .model import Model
 from .rest import Json, Rest, camel_case, path
 from .run import Run
-from .search import Search
+from .search import Search, script_of, text_of
 
 _PAGE = 500
 _WITHOUT_DOWNLOAD = ("CHOSE_WITHOUT_WEIGHTS", "CHOSE_STORED_ENCODER", "FORECASTER_MISSING")
@@ -136,6 +136,41 @@ class Cluster:
             body["method"] = settings.pop("method").upper()
         body["model"], body["run"] = self._request(data, settings)
         body["space"] = {camel_case(name): values for name, values in space.items()}
+        return Search(self._rest, self._rest.create(path("searches"), body)["searchId"])
+
+    def search_script(
+        self,
+        run: Run | str,
+        space: Mapping[str, str | Iterable[object]],
+        command: Sequence[str] | None = None,
+        *,
+        maximize: str | None = None,
+        minimize: str | None = None,
+        epochs: int | None = None,
+        runs: int | None = None,
+        minutes: int | None = None,
+        method: str = "asha",
+        name: str | None = None,
+        seed: int | None = None,
+    ) -> Search:
+        """Searches the arguments of a script, with the folder of a run that you have queued.
+
+        `space` has ranges or options, as in `{"lr": "0.001..0.1", "batch": [32, 64]}`. `command`
+        has `{lr}` where that value belongs; by default, `--lr {lr}` is added to the run's command.
+        `epochs` is how often the script logs the metric. `wait` returns the best run.
+        """
+        if (maximize is None) == (minimize is None):
+            raise ValueError("Give either maximize or minimize, with the name of a metric.")
+        details = (self.run(run) if isinstance(run, str) else run).details()
+        goal = {"metric": maximize or minimize, "maximize": minimize is None, "values": epochs}
+        script = {"script": script_of(details, space, command), "name": name}
+        body = {
+            "script": {"script": script, "from": details["runId"], "goal": goal, "seed": seed},
+            "space": {key: text_of(values) for key, values in space.items()},
+            "runs": runs,
+            "minutes": minutes,
+            "method": method.upper(),
+        }
         return Search(self._rest, self._rest.create(path("searches"), body)["searchId"])
 
     def change(

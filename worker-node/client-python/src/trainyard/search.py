@@ -1,6 +1,8 @@
 """A search for good hyperparameters."""
 
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 import pandas as pd
 
@@ -9,6 +11,7 @@ from .errors import RunFailedError
 from .model import Model
 from .progress import Step, follow
 from .rest import Json, Rest, path
+from .run import Run
 
 
 @dataclass(frozen=True)
@@ -37,13 +40,16 @@ class Search:
     def __repr__(self) -> str:
         return f"<Search {self.id}>"
 
-    def wait(self, *, progress: bool = True) -> Model:
-        """Returns the model of the best trial when the search has ended. See `conclusion`, too."""
+    def wait(self, *, progress: bool = True) -> Model | Any:
+        """Returns the model of the best trial when the search has ended, or the `Run` of a script.
+
+        See `conclusion`, too.
+        """
         way_back = f'The search goes on. Get it back with: cluster.search("{self.id}").wait()'
         ended = follow(self._rest.watch(self._route), _step, way_back, progress)
         if "bestRunId" not in ended:
             raise RunFailedError(ended["state"], ended["reason"])
-        return Model(self._rest, ended["bestRunId"])
+        return (Run if "script" in ended else Model)(self._rest, ended["bestRunId"])
 
     def conclusion(self) -> Conclusion | None:
         """None until the search has finished, and if there is no default run to compare with."""
@@ -58,6 +64,27 @@ class Search:
 
     def cancel(self) -> None:
         self._rest.send("POST", f"{self._route}/cancel")
+
+
+def script_of(run: Json, names: Iterable[str], command: Sequence[str] | None) -> Json:
+    """The script of a run with the command for its trials. The master adds the run's folder."""
+    if "script" not in run:
+        raise ValueError("This run is no script. For a model, use start_search.")
+    if isinstance(command, str):
+        raise TypeError('The command is a list of words, such as ["python", "train.py"].')
+    if command is None:
+        added = [word for name in names for word in (f"--{name}", f"{{{name}}}")]
+        command = run["script"]["spec"]["command"] + added
+    return {"command": list(command)}
+
+
+def text_of(values: str | Iterable[object]) -> str:
+    if isinstance(values, str):
+        return values
+    options = [str(value) for value in values]
+    if any("," in option for option in options):
+        raise ValueError("An option cannot contain a comma, which separates the options.")
+    return ",".join(options)
 
 
 def _step(search: Json) -> Step:

@@ -31,7 +31,10 @@ public final class ReasonTexts {
 
   /** Returns the reason for the run's state as a sentence of its own. */
   public static String sentence(Translations texts, RunView run) {
-    String reason = of(texts, run);
+    return sentence(of(texts, run));
+  }
+
+  private static String sentence(String reason) {
     if (reason.isEmpty()) {
       return "";
     }
@@ -62,6 +65,9 @@ public final class ReasonTexts {
 
   /** What the search does, or why it has ended. */
   public static String of(Translations texts, SearchView search) {
+    if (search.codedReason() != null) {
+      return sentence(text(texts, search.codedReason(), search.reason()));
+    }
     boolean allEnded = search.endedTrials() >= search.runs();
     return switch (search.state()) {
       case RUNNING ->

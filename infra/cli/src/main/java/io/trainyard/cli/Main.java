@@ -89,7 +89,7 @@ public final class Main implements Callable<Integer> {
 
   /** An argument such as {@code @options.txt} then belongs to the script. */
   private static boolean runsScript(String[] args) {
-    return String.join(" ", args).matches("(?s)(--cluster[ =]\\S+ )?run .*");
+    return String.join(" ", args).matches("(?s)(--cluster[ =]\\S+ )?(run|search.* --) .*");
   }
 
   /** Leaves out picocli, which would delay the window. */

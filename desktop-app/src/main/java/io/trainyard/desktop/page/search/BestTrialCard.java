@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.score.Score;
+import java.util.Comparator;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.context.PageContext;
@@ -23,6 +25,8 @@ import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** The best trial so far, and at the end its label and the command that repeats it. */
 final class BestTrialCard extends TitledCard {
+  private static final int COMPARED_TRIALS = 10;
+
   private final PageContext context;
   private final Translations texts;
   private final SearchTexts searchTexts;
@@ -31,9 +35,11 @@ final class BestTrialCard extends TitledCard {
   private final Label noise = LabelFactory.optional("caption");
   private final StatePill label = new StatePill();
   private final Button open;
+  private final Button compare;
   private final TextField command = new TextField();
   private final HBox commandLine;
   private String bestRunId = "";
+  private List<String> compared = List.of();
 
   BestTrialCard(PageContext context) {
     super(context.texts().get("search.best"));
@@ -46,6 +52,7 @@ final class BestTrialCard extends TitledCard {
             "open-best",
             texts.get("search.openRun"),
             () -> context.navigation().openRun(bestRunId));
+    compare = Buttons.withId("compare-best", texts.get("search.compare"), () -> context.navigation().compare(compared));
     command.setEditable(false);
     command.setId("search-command");
     command.setAccessibleText(texts.get("search.command"));
@@ -59,7 +66,7 @@ final class BestTrialCard extends TitledCard {
     score.setMinWidth(KeyFigureLabel.USE_PREF_SIZE);
     getChildren()
         .addAll(
-            LabelFactory.line(16, score, LabelFactory.spacer(), open),
+            LabelFactory.line(8, score, LabelFactory.spacer(), compare, open),
             settings,
             noise,
             commandLine);
@@ -69,8 +76,17 @@ final class BestTrialCard extends TitledCard {
   void show(SearchView search) {
     bestRunId = search.bestRunId() == null ? "" : search.bestRunId();
     open.setDisable(bestRunId.isEmpty());
-    ScoreTexts scores = searchTexts.scores(search);
-    score.show(scores.value(search.bestScore()), scores.get("validation"));
+    Score best = search.bestScore();
+    Double value = best == null ? search.bestValue() : Double.valueOf(best.value());
+    score.show(searchTexts.result(search, value), searchTexts.goal(search));
+    compared =
+        search.trials().stream()
+            .filter(trial -> SearchTexts.result(trial) != null)
+            .sorted(Comparator.comparing((TrialView trial) -> !trial.runId().equals(bestRunId)).thenComparing(search.bestFirst()))
+            .limit(COMPARED_TRIALS)
+            .map(TrialView::runId)
+            .toList();
+    compare.setDisable(compared.size() < 2);
     settings.setText(
         search.trials().stream()
             .filter(trial -> trial.runId().equals(bestRunId))

@@ -96,12 +96,12 @@ public final class SearchPage extends Page {
     problem.setText(error == null ? "" : texts.get("search.old", error));
   }
 
-  /** Selects a search that the cluster has reported; shows all models if it was deleted. */
+  /** Selects a search; shows all models if it was deleted. */
   public void openSearch(String searchId) {
     context.snapshot().searches().stream()
         .filter(search -> search.searchId().equals(searchId))
         .findFirst()
-        .ifPresentOrElse(viewModel::open, this::showList);
+        .ifPresentOrElse(viewModel::open, () -> viewModel.load(searchId, this::showList));
   }
 
   private void showList() {

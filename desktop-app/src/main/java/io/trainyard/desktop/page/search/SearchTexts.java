@@ -1,5 +1,8 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.search.TrialView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.search.SearchView;
@@ -53,5 +56,31 @@ record SearchTexts(Translations texts) {
 
   ScoreTexts scores(SearchView search) {
     return new ScoreTexts(texts, search.scoreMetric());
+  }
+
+  /** What the search optimises: the validation score, or the metric of a script. */
+  String goal(SearchView search) {
+    SearchGoal goal = search.goal();
+    return goal == null ? scores(search).get("validation") : goal.metric();
+  }
+
+  /** Returns the goal's value in a trial; null before the first one. */
+  static @Nullable Double result(TrialView trial) {
+    Score score = trial.validationScore();
+    return score == null ? trial.value() : Double.valueOf(score.value());
+  }
+
+  String result(SearchView search, @Nullable Double value) {
+    if (value == null) {
+      return LocalFormats.NONE;
+    }
+    return search.goal() == null
+        ? scores(search).value(value)
+        : texts.formats().shortest(Double.parseDouble(SearchGoal.text(value)));
+  }
+
+  /** A script's progress is counted in the logged values of its goal. */
+  String epochs(SearchView search) {
+    return texts.get(search.goal() == null ? "search.column.epochs" : "search.column.values");
   }
 }

@@ -75,6 +75,15 @@ final class SearchViewModel {
     refresh();
   }
 
+  /** Opens a search that may be newer than the cluster's last report. */
+  void load(String id, Runnable ifMissing) {
+    tasks.start(
+        selection.guard(
+            BackgroundTask.unlisted("", _ -> api.find(id))
+                .onSuccess(this::open)
+                .onFailure(_ -> ifMissing.run())));
+  }
+
   private void openedLoaded(SearchView newer) {
     refreshError.set(null);
     opened.set(newer);

@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 final class TrialChartItems {
 
   private final SearchTexts searchTexts;
-  private final ScoreTexts scores;
+  private final SearchView search;
   private final List<String> keys;
   private final List<TrialView> trials;
 
   private TrialChartItems(SearchView search, SearchTexts searchTexts) {
     this.searchTexts = searchTexts;
-    this.scores = searchTexts.scores(search);
+    this.search = search;
     this.keys = keys(search);
     this.trials =
         search.trials().stream()
-            .filter(trial -> trial.validationScore() != null)
-            .sorted(Comparator.comparing(TrialView::validationScore, Score.BEST_FIRST))
+            .filter(trial -> SearchTexts.result(trial) != null)
+            .sorted(search.bestFirst())
             .toList();
   }
 
@@ -46,12 +46,12 @@ final class TrialChartItems {
   static List<String> keys(SearchView search) {
     return search.space().keySet().stream()
         .map(name ->
-            HyperparameterCatalog.find(name).map(HyperparameterDefinition::key).orElse(name))
+            HyperparameterCatalog.find(name).filter(_ -> search.script() == null).map(HyperparameterDefinition::key).orElse(name))
         .toList();
   }
 
   private static double score(TrialView trial) {
-    return Objects.requireNonNull(trial.validationScore()).value();
+    return Objects.requireNonNull(SearchTexts.result(trial));
   }
 
   private ChartItems items() {
@@ -61,7 +61,7 @@ final class TrialChartItems {
     List<ItemValues> settings = keys.stream().map(this::setting).toList();
     List<ItemAxis> axes = new ArrayList<>(settings.stream().map(ItemValues::axis).toList());
     List<Double> results = trials.stream().map(TrialChartItems::score).toList();
-    axes.add(ItemAxis.ofScores(scores.get("validation"), results, scores::value));
+    axes.add(ItemAxis.ofScores(searchTexts.goal(search), results, value -> searchTexts.result(search, value)));
     List<Item> items = new ArrayList<>();
     for (int i = 0; i < trials.size(); i++) {
       items.add(item(trials.get(i), i, settings));
@@ -83,11 +83,11 @@ final class TrialChartItems {
       readings.add(new Reading(searchTexts.hyperparameter(key), value, null));
     }
     values.add(score(trial));
-    String score = scores.value(scores.ofTrial(trial.validationScore()));
-    readings.add(new Reading(scores.get("validation"), score, null));
+    String score = searchTexts.result(search, score(trial));
+    readings.add(new Reading(searchTexts.goal(search), score, null));
     Translations texts = searchTexts.texts();
     String epochs = texts.formats().integer(trial.epochs());
-    readings.add(new Reading(texts.get("search.column.epochs"), epochs, null));
+    readings.add(new Reading(searchTexts.epochs(search), epochs, null));
     return new Item(trial.runId(), texts.get("search.trial", trial.number()), values, readings);
   }
 }

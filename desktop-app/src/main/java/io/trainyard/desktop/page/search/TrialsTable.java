@@ -1,5 +1,8 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.score.ScoreMetric;
+import java.util.Objects;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
@@ -42,13 +45,13 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
   private final LiveRows<TrialView> rows = new LiveRows<>(TrialView::runId);
   private final Label placeholder = LabelFactory.muted("");
   private List<String> keys = List.of();
-  private ScoreTexts scores;
+  private @Nullable SearchGoal goal;
+  private @Nullable ScoreMetric metric;
 
   /** {@code open} opens a run by its id. */
   TrialsTable(Translations texts, Consumer<String> open) {
     this.texts = texts;
     this.searchTexts = new SearchTexts(texts);
-    this.scores = ScoreTexts.usual(texts);
     SortedList<ObjectProperty<TrialView>> sorted = new SortedList<>(rows.all());
     sorted.comparatorProperty().bind(comparatorProperty());
     setItems(sorted);
@@ -79,10 +82,11 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
 
   void show(SearchView search) {
     List<String> varied = TrialChartItems.keys(search);
-    if (getColumns().isEmpty() || !varied.equals(keys) || scores.metric() != search.scoreMetric()) {
-      scores = searchTexts.scores(search);
+    if (!varied.equals(keys) || metric != search.scoreMetric() || !Objects.equals(goal, search.goal())) {
+      metric = search.scoreMetric();
+      goal = search.goal();
       keys = varied;
-      createColumns();
+      createColumns(search);
     }
     // The list of searches, which is known first, does not contain the trials.
     boolean awaited = search.trials().isEmpty() && search.submittedTrials() > 0;
@@ -90,13 +94,13 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
     rows.show(search.trials());
   }
 
-  private void createColumns() {
+  private void createColumns(SearchView search) {
     Column score =
-        number(scores.get("validation"), 172, trial -> 0, trial -> scores.value(score(trial)));
+        number(searchTexts.goal(search), 172, trial -> 0, trial -> searchTexts.result(search, SearchTexts.result(trial)));
     // Ties go to the trial with more epochs, whose score is more reliable. The search does the
     // same.
     score.setComparator(
-        Comparator.comparing(this::score, Score.BEST_FIRST.reversed())
+        search.bestFirst().reversed()
             .thenComparingInt(TrialView::epochs)
             .thenComparing(TrialView::number, Comparator.reverseOrder()));
     score.setSortType(SortType.DESCENDING);
@@ -109,15 +113,11 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
     getColumns().setAll(List.of(number, state(), score));
     keys.forEach(key -> getColumns().add(setting(key)));
     Function<TrialView, String> epochs = trial -> texts.formats().integer(trial.epochs());
-    getColumns().add(number(texts.get("search.column.epochs"), 76, TrialView::epochs, epochs));
+    getColumns().add(number(searchTexts.epochs(search), 76, TrialView::epochs, epochs));
     Column reason = reason();
     getColumns().add(reason);
     TableColumns.fillWidth(this, reason, REASON_WIDTH);
     getSortOrder().setAll(List.of(score));
-  }
-
-  private @Nullable Score score(TrialView trial) {
-    return scores.ofTrial(trial.validationScore());
   }
 
   private Column state() {

@@ -2,6 +2,16 @@ package io.trainyard.cli.search;
 
 import static io.trainyard.cli.command.ClusterCommand.JSON_HELP;
 
+import io.trainyard.cli.script.QueueOptions;
+import io.trainyard.cli.script.QueuedScript;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.cli.command.UsageException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Model.CommandSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.CommandGroup;
 import io.trainyard.cli.command.ListOptions;
@@ -42,6 +52,12 @@ public final class SearchCommand implements Callable<Integer> {
 
   @Mixin private final SearchOptions options = new SearchOptions();
 
+  @Mixin private final QueueOptions queue = new QueueOptions();
+
+  @SuppressWarnings("NullAway.Init") // picocli sets it before call()
+  @Spec
+  private CommandSpec spec;
+
   @Option(names = "--detach")
   private boolean detach;
 
@@ -62,15 +78,14 @@ public final class SearchCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    SearchRequest wanted = options.checkedRequest();
+  public Integer call() throws IOException, InterruptedException {
+    SearchRequest wanted = options.isOfScript() ? sendScript() : checkTraining();
     TerminalOutput output = context.terminal();
-    LearningRateWarning.print(SearchOptions.checked(wanted).highestLearningRate(), output);
     boolean showsBar = output.interactive() && !json;
     try (InterruptionNotice notice = new InterruptionNotice(output, showsBar, "search")) {
       TrainyardClient client = context.ensureUp(json);
       context.cluster().oneWorkerNotice(options.workers()).ifPresent(output::notice);
-      SearchView search = submit(client, wanted);
+      SearchView search = options.isOfScript() ? client.searches().submit(wanted) : submit(client, wanted);
       List<String> hints = hints(search);
       notice.submitted("Search " + search.searchId() + " continues.", hints);
       SearchProgressView view =
@@ -89,6 +104,25 @@ public final class SearchCommand implements Callable<Integer> {
       view.ended(ended);
       return ended.bestRunId() == null ? ExitCode.SOFTWARE : ExitCode.OK;
     }
+  }
+
+  private SearchRequest checkTraining() {
+    if (queue.isUsed()) {
+      throw new UsageException("--gpus, --data and --env need the command of a script after --.");
+    }
+    SearchRequest wanted = options.checkedRequest();
+    LearningRateWarning.print(SearchOptions.checked(wanted).highestLearningRate(), context.terminal());
+    return wanted;
+  }
+
+  private SearchRequest sendScript() throws IOException {
+    List<String> command = options.command(spec.commandLine().getParseResult().originalArgs());
+    queue.check();
+    var _ =
+        UsageException.ifRefused(() ->
+            options.scriptRequest(new ScriptSpec(command, null, null, null, null)).checkedScript());
+    QueuedScript output = QueuedScript.of(context, json, detach);
+    return options.scriptRequest(queue.send(Path.of("").toRealPath(), command, Map.of(), output));
   }
 
   private SearchView submit(TrainyardClient client, SearchRequest wanted)
@@ -129,7 +163,7 @@ public final class SearchCommand implements Callable<Integer> {
           datasets.of(search.dataset(), null),
           search.state().name(),
           search.endedTrials() + "/" + search.runs(),
-          ScoreText.value(search.bestScore()),
+          search.goal() == null ? ScoreText.value(search.bestScore()) : SearchGoal.text(search.bestValue()),
           context.times().age(search.submittedAt()));
     }
     return table.withPeople(searches.searches(), SearchView::submittedBy);

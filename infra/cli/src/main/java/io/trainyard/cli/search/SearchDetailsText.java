@@ -1,5 +1,7 @@
 package io.trainyard.cli.search;
 
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
@@ -19,11 +21,14 @@ final class SearchDetailsText {
   /** Returns a text such as {@code asha, 30 trials of up to 9 epochs, 60 minutes}. */
   static String plan(SearchView search) {
     Integer minutes = search.minutes();
-    return "%s, %s of up to %s%s"
+    SearchGoal goal = search.goal();
+    return "%s, %s %s%s"
         .formatted(
             search.method().name().toLowerCase(Locale.ROOT),
             QuantityFormat.count(search.runs(), "trial"),
-            QuantityFormat.count(search.epochs(), "epoch"),
+            goal == null
+                ? "of up to " + QuantityFormat.count(search.epochs(), "epoch")
+                : (goal.maximize() ? "to maximize " : "to minimize ") + goal.metric(),
             minutes == null ? "" : ", " + QuantityFormat.count(minutes, "minute"));
   }
 
@@ -33,6 +38,14 @@ final class SearchDetailsText {
         search.space().entrySet().stream()
             .map(entry -> HyperparameterText.name(entry.getKey()) + " " + entry.getValue())
             .collect(Collectors.joining("; ")));
+  }
+
+  /** Returns a text such as {@code validation 97.10 %} or {@code val/f1 0.83}; empty without one. */
+  static Optional<String> bestResult(SearchView search) {
+    SearchGoal goal = search.goal();
+    return goal == null
+        ? Optional.ofNullable(search.bestScore()).map(best -> "validation " + ScoreText.value(best))
+        : Optional.ofNullable(search.bestValue()).map(best -> goal.metric() + " " + SearchGoal.text(best));
   }
 
   static Optional<TrialView> best(SearchView search) {

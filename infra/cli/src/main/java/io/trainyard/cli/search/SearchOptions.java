@@ -1,5 +1,11 @@
 package io.trainyard.cli.search;
 
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.ScriptSearch;
+import java.util.Objects;
+import java.util.stream.Stream;
 import io.trainyard.cli.command.ModelTypeNames;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.train.AnyModelType;
@@ -28,6 +34,16 @@ final class SearchOptions {
       completionCandidates = ModelTypeNames.class,
       descriptionKey = "search-options.type-argument")
   private @Nullable String model;
+
+  /** The parser takes the first word of a script's command for the type. */
+  @Parameters(index = "1..*", hidden = true)
+  private List<String> arguments = List.of();
+
+  @Option(names = "--maximize", paramLabel = "METRIC", descriptionKey = "search-options.maximize")
+  private @Nullable String maximize;
+
+  @Option(names = "--minimize", paramLabel = "METRIC", descriptionKey = "search-options.minimize")
+  private @Nullable String minimize;
 
   @Option(names = "--set", paramLabel = "KEY=VALUES", descriptionKey = "search-options.set")
   private List<String> varied = List.of();
@@ -85,6 +101,42 @@ final class SearchOptions {
     TaskRequest common = hyperparameters.request(datasetToUse, workers, name, tags, null);
     return new SearchRequest(
         model == null ? ModelType.AUTO : model, space(), runs, minutes, method, common);
+  }
+
+  boolean isOfScript() {
+    return maximize != null || minimize != null || !arguments.isEmpty();
+  }
+
+  /** Returns the script's command, which must be all that follows "--" in these words. */
+  List<String> command(List<String> typed) {
+    List<String> command = Stream.concat(Stream.ofNullable(model), arguments.stream()).toList();
+    int dashes = typed.indexOf("--");
+    if (dashes < 0 || command.isEmpty() || command.size() != typed.size() - dashes - 1) {
+      throw new UsageException(
+          "Give either a model type, or the command of a script after --, as in `trainyard search"
+              + " --set lr=0.001..0.1 --maximize val/accuracy -- python train.py --lr {lr}`.");
+    }
+    return command;
+  }
+
+  /** The request for a script; a UsageException names what is wrong. */
+  SearchRequest scriptRequest(ScriptSpec script) {
+    if ((maximize == null) == (minimize == null)) {
+      throw new UsageException(
+          "Give either --maximize or --minimize, with the name of a metric that the script logs.");
+    }
+    TaskRequest common = hyperparameters.request(dataset, workers, name, tags, null);
+    if (Stream.of(dataset, workers, common.batchSize(), common.learningRate())
+            .anyMatch(Objects::nonNull)
+        || !common.additional().isEmpty()) {
+      throw new UsageException(
+          "A script gets its settings in its command, and its data with --data. Of the options"
+              + " for models, only --epochs and --seed apply.");
+    }
+    String metric = Objects.requireNonNullElse(maximize, minimize);
+    var goal = new SearchGoal(metric, maximize != null, common.epochs());
+    var search = new ScriptSearch(new ScriptRequest(script, name, tags), null, goal, common.seed());
+    return SearchRequest.ofScript(search, space(), runs, minutes, method);
   }
 
   private Map<String, String> space() {

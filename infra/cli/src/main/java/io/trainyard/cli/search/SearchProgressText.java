@@ -1,5 +1,7 @@
 package io.trainyard.cli.search;
 
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.ProgressBar;
@@ -27,6 +29,7 @@ final class SearchProgressText implements SearchProgressView {
   private final UnaryOperator<String> datasetName;
   private @Nullable SearchState state;
   private @Nullable String bestRunId;
+  private @Nullable String obstacle;
   private int endedTrials;
   private boolean inFinal;
 
@@ -45,26 +48,33 @@ final class SearchProgressText implements SearchProgressView {
       output.printSentence(Words.safe(choice.reason()));
     }
     output.printSentence(
-        "Search %s: %s on %s, %s"
+        "Search %s: %s%s, %s"
             .formatted(
                 output.style().bold(search.searchId()),
                 ModelNames.PLAIN.of(search),
-                Words.safe(datasetName.apply(search.dataset())),
+                search.script() == null ? " on " + Words.safe(datasetName.apply(search.dataset())) : "",
                 SearchDetailsText.plan(search)));
     output.printSentence("Varies " + SearchDetailsText.space(search));
+    SearchGoal goal = search.goal();
+    if (goal != null && goal.values() == null && search.method() == SearchMethod.ASHA) {
+      output.printSentence(
+          "Bad trials stop early once a trial has ended. With `--epochs N`, the number of times that the script logs the metric, they do so from the start.");
+    }
   }
 
   @Override
   public void changed(SearchView now) {
     boolean finalBegins = !inFinal && !now.finalRunIds().isEmpty();
     inFinal |= finalBegins;
-    if (now.state() != state || finalBegins) {
+    boolean newObstacle = now.codedReason() != null && !now.codedReason().code().equals(obstacle);
+    obstacle = newObstacle ? Objects.requireNonNull(now.codedReason()).code() : obstacle;
+    if (now.state() != state || finalBegins || newObstacle) {
       state = now.state();
       line(output.style().state(state) + ": " + Words.safe(now.reason()) + resumption(now));
     }
     if (!Objects.equals(now.bestRunId(), bestRunId)) {
       bestRunId = now.bestRunId();
-      SearchDetailsText.best(now).ifPresent(best -> line(describe(best)));
+      SearchDetailsText.best(now).ifPresent(best -> line(describe(now, best)));
     }
     progress(now);
   }
@@ -75,11 +85,12 @@ final class SearchProgressText implements SearchProgressView {
         : "";
   }
 
-  private static String describe(TrialView best) {
-    return "Trial %s is the best so far: validation %s after epoch %s, with %s"
+  private static String describe(SearchView search, TrialView best) {
+    return "Trial %s is the best so far: %s after %s %s, with %s"
         .formatted(
             best.number(),
-            ScoreText.value(best.validationScore()),
+            SearchDetailsText.bestResult(search).orElse("-"),
+            search.goal() == null ? "epoch" : "value",
             best.epochs(),
             Words.safe(HyperparameterText.of(best.settings())));
   }
@@ -100,10 +111,7 @@ final class SearchProgressText implements SearchProgressView {
 
   private static List<String> details(SearchView now) {
     List<String> details = new ArrayList<>();
-    Score best = now.bestScore();
-    if (best != null) {
-      details.add("best validation " + ScoreText.value(best));
-    }
+    SearchDetailsText.bestResult(now).ifPresent(best -> details.add("best " + best));
     long running = now.trials().stream().filter(trial -> trial.state() == RunState.RUNNING).count();
     details.add(running + " running");
     now.timeLeft().ifPresent(time -> details.add("ETA " + QuantityFormat.clock(time)));
@@ -113,10 +121,10 @@ final class SearchProgressText implements SearchProgressView {
   @Override
   public void ended(SearchView search) {
     output.redraw("");
-    List<TrialView> trials = TrialTable.ranked(search.trials());
+    List<TrialView> trials = TrialTable.ranked(search);
     if (!trials.isEmpty()) {
       int shown = Math.min(SHOWN_TRIALS, trials.size());
-      TrialTable.lines(trials.subList(0, shown), search.scoreMetric(), output)
+      TrialTable.lines(trials.subList(0, shown), search.scoreMetric(), search.goal(), output)
           .forEach(output::print);
       if (shown < trials.size()) {
         output.printSentence(

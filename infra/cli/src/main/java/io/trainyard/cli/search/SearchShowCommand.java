@@ -1,5 +1,6 @@
 package io.trainyard.cli.search;
 
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.terminal.TerminalOutput;
@@ -45,12 +46,16 @@ public final class SearchShowCommand extends ClusterCommand {
     line("person", view.submittedBy());
     String state = output.style().state(view.state()) + ": " + Words.safe(view.reason());
     output.printField("state", LABEL_WIDTH, state);
-    line("model", ModelNames.PLAIN.of(view));
+    ScriptSpec script = view.script();
+    line("script", script == null ? null : script.commandLine());
+    line("model", script == null ? ModelNames.PLAIN.of(view) : null);
     ModelChoice choice = view.choice();
     if (choice != null) {
       line("choice", choice.reason());
     }
-    line("dataset", context.datasetNames(Stream.of(view.dataset())).of(view.dataset(), null));
+    if (script == null) {
+      line("dataset", context.datasetNames(Stream.of(view.dataset())).of(view.dataset(), null));
+    }
     line("plan", SearchDetailsText.plan(view));
     line("varies", SearchDetailsText.space(view));
     line(
@@ -59,12 +64,12 @@ public final class SearchShowCommand extends ClusterCommand {
             .formatted(
                 view.endedTrials(),
                 view.runs(),
-                QuantityFormat.count(view.epochsTrained(), "epoch")));
+                QuantityFormat.count(view.epochsTrained(), script == null ? "epoch" : "value")));
     line("submitted", timeFormat.full(view.submittedAt()));
     line("ended", view.endedAt() == null ? null : timeFormat.full(view.endedAt()));
     if (!view.trials().isEmpty()) {
       output.print("");
-      TrialTable.lines(TrialTable.ranked(view.trials()), view.scoreMetric(), output)
+      TrialTable.lines(TrialTable.ranked(view), view.scoreMetric(), view.goal(), output)
           .forEach(output::print);
       output.print("");
     }

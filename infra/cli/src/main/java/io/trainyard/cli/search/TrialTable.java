@@ -1,5 +1,8 @@
 package io.trainyard.cli.search;
 
+import org.jspecify.annotations.Nullable;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.SearchView;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.ScoreText;
@@ -22,29 +25,33 @@ final class TrialTable {
   private TrialTable() {}
 
   /** The trials with the best validation score first, and those without one last. */
-  static List<TrialView> ranked(List<TrialView> trials) {
-    return trials.stream()
-        .sorted(Comparator.comparing(TrialView::validationScore, Score.BEST_FIRST))
+  static List<TrialView> ranked(SearchView search) {
+    return search.trials().stream()
+        .sorted(search.bestFirst())
         .toList();
   }
 
   /** The table; if it is too wide, one column has all hyperparameters. */
-  static List<String> lines(List<TrialView> trials, ScoreMetric metric, TerminalOutput output) {
+  static List<String> lines(List<TrialView> trials, ScoreMetric metric, @Nullable SearchGoal goal, TerminalOutput output) {
+    List<String> titles =
+        goal == null
+            ? List.of(">TRIAL", "RUN", "STATE", ">EPOCHS", ">VAL. " + ScoreText.title(Stream.of(metric)))
+            : List.of(">TRIAL", "RUN", "STATE", ">VALUES", ">" + goal.metric());
     List<String> keys =
         trials.stream().flatMap(trial -> trial.settings().keySet().stream()).distinct().toList();
-    List<String> lines = separate(trials, metric, keys).lines(Style.PLAIN);
+    List<String> lines = separate(trials, titles, keys).lines(Style.PLAIN);
     int width = output.interactive() ? output.width().getAsInt() : COLUMNS;
     if (lines.stream().allMatch(line -> line.length() <= width)) {
-      return separate(trials, metric, keys).lines(output.style());
+      return separate(trials, titles, keys).lines(output.style());
     }
-    Table together = together(trials, metric);
+    Table together = together(trials, titles);
     return (output.interactive() ? output.fit(together) : together).lines(output.style());
   }
 
-  private static Table separate(List<TrialView> trials, ScoreMetric metric, List<String> keys) {
+  private static Table separate(List<TrialView> trials, List<String> first, List<String> keys) {
     Stream<String> titles =
         keys.stream().map(key -> ">" + HyperparameterText.name(key).toUpperCase(Locale.ROOT));
-    Table table = table(metric, titles);
+    Table table = table(first, titles);
     for (TrialView trial : trials) {
       List<String> cells = cells(trial);
       Map<String, Object> settings = trial.settings();
@@ -57,8 +64,8 @@ final class TrialTable {
     return table;
   }
 
-  private static Table together(List<TrialView> trials, ScoreMetric metric) {
-    Table table = table(metric, Stream.of("~HYPERPARAMETERS"));
+  private static Table together(List<TrialView> trials, List<String> first) {
+    Table table = table(first, Stream.of("~HYPERPARAMETERS"));
     for (TrialView trial : trials) {
       List<String> cells = cells(trial);
       cells.add(HyperparameterText.of(trial.settings()));
@@ -67,10 +74,8 @@ final class TrialTable {
     return table;
   }
 
-  private static Table table(ScoreMetric metric, Stream<String> lastTitles) {
-    String score = ">VAL. " + ScoreText.title(Stream.of(metric));
-    Stream<String> titles = Stream.of(">TRIAL", "RUN", "STATE", ">EPOCHS", score);
-    return new Table(Stream.concat(titles, lastTitles).toArray(String[]::new));
+  private static Table table(List<String> first, Stream<String> lastTitles) {
+    return new Table(Stream.concat(first.stream(), lastTitles).toArray(String[]::new));
   }
 
   private static List<String> cells(TrialView trial) {
@@ -81,6 +86,6 @@ final class TrialTable {
             "%.10s".formatted(trial.runId()),
             trial.state().name(),
             Integer.toString(trial.epochs()),
-            ScoreText.value(trial.validationScore())));
+            trial.value() == null ? ScoreText.value(trial.validationScore()) : SearchGoal.text(trial.value())));
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.cli.text;
 
+import io.trainyard.contract.search.CommandTemplate;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -29,7 +30,7 @@ public final class HyperparameterText {
   public static String value(String key, Object value) {
     return HyperparameterCatalog.find(key)
         .map(known -> value(known, value))
-        .orElseGet(value::toString);
+        .orElseGet(() -> CommandTemplate.text(value));
   }
 
   private static <T> String value(HyperparameterDefinition<T> known, Object value) {

@@ -60,7 +60,7 @@ class SearchProgressTextTest {
             null,
             null, null);
 
-    List<String> lines = TrialTable.lines(List.of(trial), ScoreMetric.ACCURACY, terminal(80));
+    List<String> lines = TrialTable.lines(List.of(trial), ScoreMetric.ACCURACY, null, terminal(80));
 
     assertThat(lines)
         .containsExactly(
@@ -73,7 +73,7 @@ class SearchProgressTextTest {
     TrialView trial =
         new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null, null, null, null, null);
 
-    assertThat(TrialTable.lines(List.of(trial), ScoreMetric.LOSS, terminal(80)))
+    assertThat(TrialTable.lines(List.of(trial), ScoreMetric.LOSS, null, terminal(80)))
         .containsExactly(
             "TRIAL  RUN  STATE   EPOCHS  VAL. LOSS", "    1  r-1  QUEUED       0          -");
   }

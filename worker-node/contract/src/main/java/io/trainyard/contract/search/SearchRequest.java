@@ -1,5 +1,7 @@
 package io.trainyard.contract.search;
 
+import io.trainyard.contract.script.ScriptSpec;
+import java.util.Objects;
 import io.trainyard.contract.run.ScriptRunSpec;
 import java.util.List;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -76,6 +78,12 @@ public record SearchRequest(
       @Nullable Integer minutes,
       @Nullable SearchMethod method) {
     return new SearchRequest(null, space, runs, minutes, method, null, script);
+  }
+
+  /** Throws what the master would, so that nobody sends a folder for a search that is refused. */
+  public SearchSpec checkedScript() {
+    ScriptSpec spec = Objects.requireNonNull(script).script().script();
+    return toScriptSpec(new ScriptRunSpec(spec, null, List.of(), null));
   }
 
   /**

@@ -1,0 +1,224 @@
+package io.trainyard.desktop.shared.script;
+
+import org.jspecify.annotations.Nullable;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.series.LoggedNames;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.FormField;
+import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.RunningTask;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.event.ActionEvent;
+import javafx.geometry.Insets;
+import javafx.scene.Node;
+import javafx.stage.Window;
+import javafx.scene.control.Alert;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Control;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+/** Asks which arguments of a script to vary and what to optimise, and starts the search. */
+public final class ScriptSearchDialog {
+  private static final double WIDTH = 680;
+  private static final double ROW_HEIGHT = 38;
+  private static final double VISIBLE_ROWS = 5.5;
+  private static final String AUTOMATIC_LOSS = "auto/loss";
+
+  private final PageContext context;
+  private final Translations texts;
+  private final ScriptDraft draft;
+  private final Alert dialog;
+  private final GridPane grid = new GridPane(12, 6);
+  private final Map<CheckBox, TextField> rows = new LinkedHashMap<>();
+  private final TextField otherOption = new TextField();
+  private final TextField otherValues = new TextField();
+  private final ComboBox<String> metric = new ComboBox<>();
+  private final ComboBox<String> direction = new ComboBox<>();
+  private final TextField runs = new TextField();
+  private final TextField epochs = new TextField();
+  private final TextField minutes = new TextField();
+  private final Label progress = LabelFactory.optional("muted");
+  private final Label problem = LabelFactory.optional("danger-text");
+
+  private ScriptSearchDialog(PageContext context, ScriptDraft draft) {
+    this.context = context;
+    this.texts = context.texts();
+    this.draft = draft;
+    this.dialog =
+        ConfirmationDialogs.plainQuestion(
+            texts, texts.get("search.script.title"), "", texts.get("search.start"));
+  }
+
+  public static void show(PageContext context, @Nullable Window over, ScriptDraft draft) {
+    context.run(
+        context.texts().get("search.script.title"),
+        _ -> ScriptArguments.of(draft),
+        arguments -> new ScriptSearchDialog(context, draft).show(over, arguments));
+  }
+
+  private void show(@Nullable Window over, List<ScriptArgument> arguments) {
+    Label command = LabelFactory.of(CommandWords.join(draft.command()), "mono");
+    Label hint = LabelFactory.wrapped(texts.get("search.script.hint"), "muted");
+    VBox content =
+        new VBox(10, command, hint, arguments(arguments), goal(), limits(), progress, problem);
+    Nodes.fixWidth(content, WIDTH);
+    dialog.getDialogPane().setContent(content);
+    Node start = dialog.getDialogPane().lookupButton(dialog.getButtonTypes().getFirst());
+    start.addEventFilter(
+        ActionEvent.ACTION,
+        event -> {
+          event.consume();
+          start(start);
+        });
+    Stream.of(progress, problem)
+        .forEach(label -> label.textProperty().addListener(_ -> content.getScene().getWindow().sizeToScene()));
+    dialog.initOwner(over);
+    dialog.show();
+  }
+
+  private Node arguments(List<ScriptArgument> arguments) {
+    for (ScriptArgument argument : arguments) {
+      CheckBox tick = new CheckBox(argument.option());
+      tick.setMnemonicParsing(false);
+      TextField values = new TextField();
+      values.textProperty().addListener((_, _, text) -> tick.setSelected(!text.isBlank()));
+      values.setAccessibleText(texts.get("search.valuesOf", argument.option()));
+      values.setPromptText(
+          argument.value() == null ? "" : texts.get("search.script.now", argument.value()));
+      rows.put(tick, values);
+      addRow(tick, values);
+    }
+    otherOption.setPromptText(texts.get("search.script.other"));
+    otherOption.setAccessibleText(otherOption.getPromptText());
+    otherValues.setAccessibleText(texts.get("search.valuesOf", otherOption.getPromptText()));
+    addRow(otherOption, otherValues);
+    grid.setPadding(new Insets(2, 8, 2, 2));
+    ScrollPane pane = Nodes.scrolling(grid);
+    pane.setPrefViewportHeight(ROW_HEIGHT * Math.min(VISIBLE_ROWS, grid.getRowCount()));
+    return pane;
+  }
+
+  private void addRow(Node option, TextField values) {
+    values.setId("search-values-" + grid.getRowCount());
+    GridPane.setHgrow(values, Priority.ALWAYS);
+    grid.addRow(grid.getRowCount(), option, values);
+  }
+
+  private Node goal() {
+    List<String> names = ScriptSearchDraft.metrics(draft, context.snapshot().runs());
+    metric.setEditable(true);
+    metric.getItems().setAll(names.isEmpty() ? List.of(AUTOMATIC_LOSS) : names);
+    direction.getItems().setAll(texts.get("search.script.highest"), texts.get("search.script.lowest"));
+    direction.getSelectionModel().selectFirst();
+    metric
+        .getEditor()
+        .textProperty()
+        .addListener((_, _, name) ->
+            direction.getSelectionModel().select(LoggedNames.lowerIsBetter(name) ? 1 : 0));
+    metric.setValue(LoggedNames.validationAccuracy(Set.copyOf(names)));
+    FormField name = field("metric", metric);
+    name.show(Optional.empty(), names.isEmpty() ? texts.get("search.script.mustLog") : "");
+    FormField best = field("direction", direction);
+    best.setMinWidth(WIDTH / 3);
+    best.setMaxWidth(WIDTH / 3);
+    return new HBox(12, name, best);
+  }
+
+  private Node limits() {
+    runs.setPromptText(texts.get("search.runs.hint.random", SearchRequest.DEFAULT_RUNS));
+    epochs.setPromptText(texts.get("search.name.hint"));
+    minutes.setPromptText(texts.get("search.minutes.hint"));
+    return new VBox(
+        5,
+        new HBox(12, field("runs", runs), field("epochs", epochs), field("minutes", minutes)),
+        LabelFactory.wrapped(texts.get("search.script.epochs.hint"), "field-hint"));
+  }
+
+  private FormField field(String key, Control control) {
+    FormField field = new FormField("search-" + key, texts.get("search.script." + key), control);
+    Nodes.fillWidth(field);
+    return field;
+  }
+
+  private void start(Node button) {
+    problem.setText("");
+    try {
+      entered().ifPresent(search -> send(search, button));
+    } catch (TrainyardException e) {
+      problem.setText(FailureMessage.happened(texts, e.problem()));
+    }
+  }
+
+  private Optional<ScriptSearchDraft> entered() {
+    String name = metric.getEditor().getText().strip();
+    if (name.isEmpty()
+        || !Stream.of(runs, epochs, minutes).allMatch(it -> it.getText().strip().matches("([1-9]\\d{0,8})?"))) {
+      problem.setText(texts.get(name.isEmpty() ? "search.script.noMetric" : "search.script.noNumber"));
+      return Optional.empty();
+    }
+    Map<String, String> varied = new LinkedHashMap<>();
+    rows.forEach((tick, values) -> {
+      if (tick.isSelected()) {
+        varied.put(tick.getText(), values.getText());
+      }
+    });
+    if (!(otherOption.getText() + otherValues.getText()).isBlank()) {
+      varied.put(otherOption.getText().strip(), otherValues.getText());
+    }
+    var goal = new SearchGoal(name, direction.getSelectionModel().isSelected(0), number(epochs));
+    return Optional.of(new ScriptSearchDraft(draft, varied, goal, number(runs), number(minutes)));
+  }
+
+  private static @Nullable Integer number(TextField field) {
+    return field.getText().isBlank() ? null : Integer.valueOf(field.getText().strip());
+  }
+
+  private void send(ScriptSearchDraft search, Node button) {
+    search.check();
+    button.setDisable(true);
+    RunningTask task =
+        context.start(
+            BackgroundTask.of(
+                    texts.get("search.start"),
+                    reporter -> {
+                      ScriptRequest sent =
+                          ScriptSender.request(context, search.template(), text -> reporter.report(-1, text));
+                      return context.client().searches().submit(search.request(sent));
+                    })
+                .onSuccess(this::open)
+                .onFailure(failure -> problem.setText(FailureMessage.of(texts, failure).happened())));
+    task.message().addListener((_, _, message) -> progress.setText(message));
+    task.onEnd(() -> {
+      button.setDisable(false);
+      progress.setText("");
+    });
+    dialog.setOnHidden(_ -> task.cancel());
+  }
+
+  private void open(SearchView search) {
+    dialog.setOnHidden(null);
+    dialog.close();
+    context.connection().refresh();
+    context.navigation().openSearch(search.searchId());
+  }
+}
