@@ -112,7 +112,6 @@ final class MasterNode {
     shared.startJournal();
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
     MasterHistory history = stores.history(archiver);
-    Series series = stores.startSeries(history);
 
     WeightsService encoders = stores.encoders();
     DemandSignal demand =
@@ -149,6 +148,7 @@ final class MasterNode {
             archiver,
             history.samples(),
             history.table());
+    Series series = stores.startSeries(history, telemetry::awaitHistory);
     ScriptTracker scripts = startScripts(telemetry);
     RunService runs =
         new RunService(
@@ -197,13 +197,7 @@ final class MasterNode {
             monitor,
             stores.storage(),
             new ScriptService(
-                shared.journal(),
-                submissions,
-                runs,
-                scripts,
-                telemetry,
-                shared.blobs(),
-                archives),
+                shared.journal(), submissions, runs, scripts, telemetry, shared.blobs(), archives),
             series);
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));

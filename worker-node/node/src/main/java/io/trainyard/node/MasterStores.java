@@ -6,6 +6,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.telemetry.Counting;
+import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.node.audit.Auditor;
@@ -21,6 +22,7 @@ import io.trainyard.node.dataset.stored.VersionChain;
 import io.trainyard.node.dataset.stored.VersionChains;
 import io.trainyard.node.history.CompleteHistories;
 import io.trainyard.node.history.HistorySink;
+import io.trainyard.node.history.IndexedRun;
 import io.trainyard.node.history.SampledMetrics;
 import io.trainyard.node.history.SeriesService;
 import io.trainyard.node.history.TelemetryArchiver;
@@ -68,8 +70,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -87,6 +91,7 @@ final class MasterStores {
   private final Downloader downloader = new Downloader(System.getenv());
   private final WeightsService encoders;
   private final DroppedCheckpoints droppedCheckpoints = new DroppedCheckpoints();
+  private final List<Consumer<List<Metric>>> metricListeners = new CopyOnWriteArrayList<>();
 
   /** Call before the replay, which shows the checkpoints that were dropped before this start. */
   MasterStores(NodeConfig config, NodeResources nodeResources, NodeInfrastructure shared) {
@@ -121,12 +126,12 @@ final class MasterStores {
    * before, removed runs and log lines that do not count are unknown and would be stored.
    */
   TelemetryArchiver startTelemetryArchiver() {
-
+    metricListeners.add(sampledMetrics::update);
     HistorySink sink =
         new HistorySink(
             runHistory::appendMetrics,
             runHistory::appendLogs,
-            sampledMetrics::update,
+            stored -> metricListeners.forEach(listener -> listener.accept(stored)),
             runHistory::remove);
     TelemetryArchiver archiver =
         new TelemetryArchiver(shared.log(), sink, this::counting, this::isRemoved, shared.meters());
@@ -322,8 +327,27 @@ final class MasterStores {
                 manifest, blob -> Checksums.toArray(shared.blobs().readRaw(blob).orElseThrow())));
   }
 
-  Series startSeries(MasterHistory history) {
-    return new SeriesService(history.samples());
+  /** Starts to load the index of curves, and to keep it up to date. */
+  Series startSeries(MasterHistory history, Consumer<String> awaitHistory) {
+    SeriesService series =
+        new SeriesService(
+            new IndexedRun.Sources(
+                runHistory,
+                runHistory.table().series(),
+                this::counting,
+                this::isRemoved,
+                awaitHistory,
+                shared.clock()),
+            shared.journal()::registry,
+            history.complete()::awaitLastRecords,
+            nodeResources.threads("series requests", 2));
+    metricListeners.addFirst(series::onMetricsStored);
+    CoalescingTask.repeat(
+        nodeResources.scheduler("series"),
+        Duration.ZERO,
+        SeriesService.REFRESH_INTERVAL,
+        series::refresh);
+    return series;
   }
 
   MasterHistory history(TelemetryArchiver archiver) {

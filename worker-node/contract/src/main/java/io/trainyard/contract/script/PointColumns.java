@@ -19,7 +19,7 @@ import java.util.zip.InflaterInputStream;
  * The lossless binary form of points, which docs/contribute/data-formats.md describes. Each column
  * is written byte plane by byte plane, because then only the digits of the values resist deflate.
  */
-final class PointColumns {
+public final class PointColumns {
   /** Bounds what a few compressed bytes can unpack to. No request or record is larger. */
   static final int MAX_JSON_BYTES = 1 << 20;
 
@@ -44,9 +44,7 @@ final class PointColumns {
   }
 
   static byte[] write(List<ScriptPoint> points) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
-        var out = new DataOutputStream(new DeflaterOutputStream(bytes, deflater, 8_192, true))) {
+    return deflated(out -> {
       long[] steps = new long[points.size()];
       long[] times = new long[points.size()];
       long[] sizes = new long[points.size()];
@@ -61,6 +59,45 @@ final class PointColumns {
       writeDeltas(times, out);
       writeColumn(sizes, out);
       writeValues(points, sum(sizes, Integer.MAX_VALUE), out);
+    });
+  }
+
+  /** Packs any columns. The first two are steps and times, which change little from row to row. */
+  public static byte[] pack(List<long[]> columns) {
+    return deflated(out -> {
+      for (int i = 0; i < columns.size(); i++) {
+        out.writeInt(columns.get(i).length);
+        if (i < 2) {
+          writeDeltas(columns.get(i), out);
+        } else {
+          writeColumn(columns.get(i), out);
+        }
+      }
+    });
+  }
+
+  /** Throws for bytes that {@link #pack} has not made of so many columns. */
+  public static long[][] unpack(byte[] packed, int count) throws IOException {
+    try (var in = open(packed)) {
+      long[][] columns = new long[count][];
+      for (int i = 0; i < count; i++) {
+        int length = bounded(in.readInt(), MAX_JSON_BYTES);
+        columns[i] = i < 2 ? readDeltas(length, in) : readColumn(length, in);
+      }
+      require(in.read() < 0);
+      return columns;
+    }
+  }
+
+  private interface Content {
+    void writeTo(DataOutputStream out) throws IOException;
+  }
+
+  private static byte[] deflated(Content content) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
+        var out = new DataOutputStream(new DeflaterOutputStream(bytes, deflater, 8_192, true))) {
+      content.writeTo(out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -49,10 +49,16 @@ public record SeriesQuery(
     return x.startsWith(METRIC) ? Optional.of(x.substring(METRIC.length())) : Optional.empty();
   }
 
-  /** Whether the range of this query overlaps another one. False if that has a NaN. */
+  public double least() {
+    return from == null ? Double.NEGATIVE_INFINITY : from;
+  }
+
+  public double most() {
+    return to == null ? Double.POSITIVE_INFINITY : to;
+  }
+
   public boolean overlaps(double lowest, double highest) {
-    return highest >= (from == null ? Double.NEGATIVE_INFINITY : from)
-        && lowest <= (to == null ? Double.POSITIVE_INFINITY : to);
+    return highest >= least() && lowest <= most();
   }
 
   private static void require(boolean holds, String field, String allowed) {

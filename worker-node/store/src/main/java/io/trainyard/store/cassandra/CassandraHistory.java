@@ -11,6 +11,7 @@ import io.trainyard.store.cassandra.session.ConsistencyFallback.QuorumResult;
 import io.trainyard.store.table.HistoryTable;
 import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.SeriesTable;
 import io.trainyard.store.table.StoredJson;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -155,6 +156,11 @@ public final class CassandraHistory implements HistoryTable {
     CompletionStage<Boolean> logs = session.write(session.bind(DELETE_LOGS, runId));
     deleteSample(runId);
     CassandraSession.await(metrics.thenCombine(logs, Boolean::logicalAnd));
+  }
+
+  @Override
+  public SeriesTable series() {
+    return new CassandraSeries(session);
   }
 
   @Override

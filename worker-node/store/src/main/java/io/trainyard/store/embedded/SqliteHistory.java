@@ -8,6 +8,7 @@ import io.trainyard.store.embedded.Database.Durability;
 import io.trainyard.store.table.HistoryTable;
 import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.MetricPosition;
+import io.trainyard.store.table.SeriesTable;
 import io.trainyard.store.table.StoredJson;
 import java.util.List;
 import java.util.Optional;
@@ -131,6 +132,11 @@ record SqliteHistory(Database database) implements HistoryTable {
   @Override
   public void deleteSample(String runId) {
     delete(runId, "run_metric_samples");
+  }
+
+  @Override
+  public SeriesTable series() {
+    return new SqliteSeries(database);
   }
 
   @Override

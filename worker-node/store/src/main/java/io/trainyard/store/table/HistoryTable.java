@@ -43,7 +43,9 @@ public interface HistoryTable {
 
   MediaTable media();
 
-  /** Removes all but the media. */
+  SeriesTable series();
+
+  /** Removes all but the media and the series. */
   void remove(String runId);
 
   /** All runs that have metrics, log lines or media. Slow. */

@@ -126,6 +126,7 @@ public record RunHistory(HistoryTable table) implements MetricStore {
 
   public void remove(String runId) {
     table.media().remove(runId);
+    table.series().remove(runId);
     table.remove(runId);
   }
 }

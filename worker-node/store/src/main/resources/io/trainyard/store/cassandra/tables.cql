@@ -54,6 +54,14 @@ CREATE TABLE run_metric_samples (
   run_id text PRIMARY KEY,
   sample blob);
 
+CREATE TABLE run_series (
+  run_id text,
+  name text,
+  attempt int,
+  part int,
+  content blob,
+  PRIMARY KEY (run_id, name, attempt, part));
+
 CREATE TABLE run_logs (
   run_id text,
   attempt int,

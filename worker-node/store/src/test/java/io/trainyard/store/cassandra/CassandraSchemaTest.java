@@ -16,6 +16,7 @@ class CassandraSchemaTest {
             "embeddings",
             "run_metrics",
             "run_metric_samples",
+            "run_series",
             "run_logs",
             "run_media",
             "run_media_entries",

@@ -132,6 +132,21 @@ class RunHistoryIT {
   }
 
   @Test
+  void keepsTheLatestRowOfTheIndexOfCurvesUntilTheRunIsRemoved() {
+    SeriesTable series = history.table().series();
+    SeriesTable.Key head = new SeriesTable.Key(run, "", -1, 0);
+    series.write(head, new byte[] {1});
+    series.write(head, new byte[] {2});
+
+    assertThat(series.read(head).orElseThrow()).containsExactly(2);
+    assertThat(series.read(new SeriesTable.Key(run, "loss", -1, 0))).isEmpty();
+
+    history.remove(run);
+
+    assertThat(series.read(head)).isEmpty();
+  }
+
+  @Test
   void returnsTheLastLogLinesOldestFirst() {
     List<LogLine> lines = new ArrayList<>();
     for (long i = 1; i <= 30; i++) {

@@ -66,6 +66,7 @@ public final class ClusterTestStores implements TestStores {
         "datasets",
         "run_metrics",
         "run_metric_samples",
+        "run_series",
         "run_logs",
         "run_media",
         "run_media_entries",

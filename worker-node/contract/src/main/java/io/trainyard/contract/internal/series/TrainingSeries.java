@@ -16,21 +16,30 @@ public final class TrainingSeries {
   /** The step of each value is the metric's iteration. */
   public void add(Metric metric) {
     sequence = metric.sequence();
-    if (metric instanceof Metric.Iteration point) {
-      add(RunSeries.LOSS, point, point.loss());
-      add("accuracy", point, point.accuracy());
-      add("learningRate", point, point.learningRate());
-      add(RunSeries.SPEED, point, point.imagesPerSecond());
-    } else if (metric instanceof Metric.Epoch epoch) {
-      add(RunSeries.VALIDATION_LOSS, epoch, epoch.validationLoss());
-      add(RunSeries.VALIDATION_ACCURACY, epoch, epoch.validationAccuracy());
-      add(RunSeries.VALIDATION_ERROR, epoch, epoch.validationError());
-    }
+    values(metric)
+        .forEach((name, value) ->
+            curves.computeIfAbsent(name, any -> new ThinnedCurve()).add(metric.iteration(), value));
   }
 
-  private void add(String name, Metric metric, @Nullable Double value) {
+  /** The values of a metric by the names of their curves. */
+  public static Map<String, Double> values(Metric metric) {
+    Map<String, Double> values = new LinkedHashMap<>();
+    if (metric instanceof Metric.Iteration point) {
+      put(values, RunSeries.LOSS, point.loss());
+      put(values, "accuracy", point.accuracy());
+      put(values, "learningRate", point.learningRate());
+      put(values, RunSeries.SPEED, point.imagesPerSecond());
+    } else if (metric instanceof Metric.Epoch epoch) {
+      put(values, RunSeries.VALIDATION_LOSS, epoch.validationLoss());
+      put(values, RunSeries.VALIDATION_ACCURACY, epoch.validationAccuracy());
+      put(values, RunSeries.VALIDATION_ERROR, epoch.validationError());
+    }
+    return values;
+  }
+
+  private static void put(Map<String, Double> values, String name, @Nullable Double value) {
     if (value != null) {
-      curves.computeIfAbsent(name, any -> new ThinnedCurve()).add(metric.iteration(), value);
+      values.put(name, value);
     }
   }
 

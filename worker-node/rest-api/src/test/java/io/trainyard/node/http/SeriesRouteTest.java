@@ -1,0 +1,56 @@
+package io.trainyard.node.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.telemetry.SeriesQuery;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SeriesRouteTest extends MasterRoutesFixture {
+  private static final String PATH = "/api/v1/series?";
+
+  @Test
+  void passesOnTheWholeQuery() throws Exception {
+    var answer =
+        node.get(PATH + "run=a&run=b&name=val%2Ff1&x=metric:a+b&from=-1.0E-3&to=2&points=50");
+
+    assertThat(answer.statusCode()).isEqualTo(200);
+    assertThat(node.receivedRequests())
+        .contains(
+            new SeriesQuery(List.of("a", "b"), "val/f1", "metric:a b", -0.001, 2.0, 50).toString());
+  }
+
+  @Test
+  void csvHasAColumnForAMetricThatIsTheXAxis() throws Exception {
+    HttpResponse<String> answer =
+        node.send(node.request(PATH + "run=a&name=loss&x=metric:lr").header("Accept", "text/csv"));
+
+    assertThat(answer.body().lines()).containsExactly("run,step,time,value,x", "a,7,1.5,-0.5,0.25");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "name=loss, run",
+    "run=a, name",
+    "run=a&name=loss&x=epoch, x",
+    "run=a&name=loss&x=metric:, x",
+    "run=a&name=loss&from=one, from",
+    "run=a&name=loss&to=NaN, to",
+    "run=a&name=loss&from=2&to=1, to",
+    "run=a&name=loss&points=10001, points"
+  })
+  void aRefusalNamesTheParameter(String query, String parameter) throws Exception {
+    HttpResponse<String> answer = node.get(PATH + query);
+
+    assertThat(answer.statusCode()).isEqualTo(400);
+    assertThat(answer.body()).contains(parameter + " must be");
+  }
+
+  @Test
+  void refusesMoreThanFiftyRuns() throws Exception {
+    assertThat(node.get(PATH + "run=a&".repeat(51) + "name=loss").body()).contains("1 to 50");
+  }
+}
