@@ -8,6 +8,7 @@ import io.trainyard.localcluster.compose.ComposeTool;
 import io.trainyard.localcluster.control.Downtime;
 import io.trainyard.localcluster.control.RunningScripts;
 import io.trainyard.localcluster.control.SupervisorOptions;
+import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.join.ComposeSharing;
 import io.trainyard.localcluster.join.Guest;
@@ -22,6 +23,8 @@ import io.trainyard.localcluster.storage.Restore;
 import io.trainyard.localcluster.storage.RestoreCommit;
 import io.trainyard.system.download.Download;
 import io.trainyard.system.file.LockFile;
+import io.trainyard.system.script.queue.Bubblewrap;
+import io.trainyard.system.script.queue.ScriptPermission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +63,24 @@ public record LocalComputer(
   /** Whether it uses another computer's cluster without lending. Looks only at a file name. */
   public boolean isRemote() {
     return Files.exists(home.remoteClusterFile());
+  }
+
+  /** Whose scripts it runs, in the cluster to which it belongs now. */
+  public ScriptPermission scripts() throws IOException {
+    return ScriptPermission.read(home.active().folder());
+  }
+
+  public void saveScripts(ScriptPermission permission) throws IOException {
+    PrivateFile.write(ScriptPermission.file(home.active().folder()), permission.text());
+  }
+
+  public boolean hasSandbox() {
+    try {
+      var _ = Bubblewrap.find(environment);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   public Inviter inviter(boolean ofContainers) {

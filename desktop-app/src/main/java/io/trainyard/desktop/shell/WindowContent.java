@@ -16,6 +16,7 @@ import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Page;
+import io.trainyard.desktop.shared.script.ScriptDialog;
 import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.stage.Window;
 import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
@@ -217,10 +219,16 @@ final class WindowContent implements Navigation, AutoCloseable {
     withRunningCluster(
         WaitingDataCard.namesOf(files),
         files,
-        () -> {
-          open(PageName.DATA);
-          pages.datasets().add(files);
-        });
+        () -> ScriptDialog.start(access.context(), window(), files, () -> addAsData(files)));
+  }
+
+  private void addAsData(List<Path> files) {
+    open(PageName.DATA);
+    pages.datasets().add(files);
+  }
+
+  private @Nullable Window window() {
+    return root.getScene() == null ? null : root.getScene().getWindow();
   }
 
   private void withRunningCluster(String name, List<Path> files, Runnable action) {

@@ -5,8 +5,10 @@ import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.NothingChangedException;
+import io.trainyard.localcluster.script.NotSentException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,6 +27,11 @@ public record FailureMessage(String happened, String means, String details) {
     }
     if (failure instanceof NothingChangedException refusal) {
       return new FailureMessage(refusal.reason(), texts.get("failure.user"), trace(failure));
+    }
+    if (failure instanceof NotSentException refusal) {
+      String key = "script.notSent." + refusal.why().name().toLowerCase(Locale.ROOT);
+      return new FailureMessage(
+          texts.get(key, refusal.subject()), texts.get("failure.user"), trace(failure));
     }
     String sentence = String.valueOf(failure.getMessage());
     if (failure instanceof LocalClusterException) {

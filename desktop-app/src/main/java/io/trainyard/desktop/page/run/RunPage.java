@@ -162,6 +162,9 @@ public final class RunPage extends Page {
         List.of(pill, owner),
         List.of(
             first,
+            place(RunCommand.RESUME_SCRIPT),
+            place(RunCommand.RUN_AGAIN),
+            place(RunCommand.SEARCH),
             place(RunCommand.STEER),
             place(RunCommand.STOP),
             place(RunCommand.CANCEL),

@@ -10,6 +10,7 @@ import io.trainyard.desktop.control.CodeLine;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.shared.script.ScriptPermissionDialog;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.join.Inviter;
@@ -46,6 +47,7 @@ final class ComputersCard extends TitledCard {
   private final Label hint = LabelFactory.optional("muted");
   private final Button add;
   private final Button invite;
+  private final Button allow;
   private final Button join;
   private final Button leave;
   private final Button stopSharing;
@@ -81,12 +83,17 @@ final class ComputersCard extends TitledCard {
     withAction(LabelFactory.line(8, stopSharing, leave, join, add, invite));
     tiles.managedProperty().bind(Bindings.isNotEmpty(tiles.getChildren()));
     Nodes.showWhile(openRows, Bindings.isNotEmpty(openRows.getChildren()));
+    allow =
+        Buttons.withId(
+            "allow-scripts",
+            texts.get("script.allow.open"),
+            () -> ScriptPermissionDialog.show(context, getScene().getWindow(), /* proposeOwn= */ false, this::poll));
+    Node elsewhere = new CodeLine(texts, "trainyard scripts allow NAME");
+    Nodes.showWhile(elsewhere, allow.visibleProperty().not());
     HBox allowing =
         LabelFactory.line(
-            10,
-            LabelFactory.wrapped(texts.get("computers.scripts.hint"), "caption"),
-            new CodeLine(texts, "trainyard scripts allow NAME"));
-    Nodes.showWhile(allowing, tiles.managedProperty());
+            10, LabelFactory.wrapped(texts.get("computers.scripts.hint"), "caption"), allow, elsewhere);
+    Nodes.showWhile(allowing, tiles.managedProperty().or(allow.visibleProperty()));
     getChildren().addAll(invitation, openRows, tiles, hint, allowing);
     setMinHeight(USE_PREF_SIZE);
     showButtons();
@@ -98,6 +105,7 @@ final class ComputersCard extends TitledCard {
     boolean shared = here && !joined && local.isShared();
     Nodes.setShown(add, actions.hosts());
     Nodes.setShown(invite, actions.hosts());
+    Nodes.setShown(allow, here);
     Nodes.setShown(join, here && !joined && !shared);
     Nodes.setShown(leave, joined || context.usesRemoteCluster());
     Nodes.setShown(stopSharing, shared || actions.sharesContainers());

@@ -4,7 +4,6 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.script.ScriptView;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,6 +16,9 @@ public enum RunCommand {
   CANCEL,
   STEER,
   RETRY,
+  RESUME_SCRIPT,
+  RUN_AGAIN,
+  SEARCH,
   CONTINUE,
   CLONE,
   EDIT,
@@ -33,8 +35,8 @@ public enum RunCommand {
   public Route route() {
     return switch (this) {
       case OPEN, EXPORT -> Route.RUN;
-      case RETRY, CONTINUE, CLONE -> Route.RUN_CLONE;
-      case PAUSE, RESUME, STOP, CANCEL, STEER, EDIT, ARCHIVE, UNARCHIVE, REMOVE -> Route.RUN_REMOVE;
+      case RETRY, CONTINUE, CLONE, RUN_AGAIN, SEARCH -> Route.RUN_CLONE;
+      case PAUSE, RESUME, RESUME_SCRIPT, STOP, CANCEL, STEER, EDIT, ARCHIVE, UNARCHIVE, REMOVE -> Route.RUN_REMOVE;
     };
   }
 
@@ -46,7 +48,7 @@ public enum RunCommand {
   }
 
   public boolean needsOneRun() {
-    return this == OPEN || this == STEER || this == CONTINUE || this == CLONE || this == EDIT;
+    return List.of(OPEN, STEER, CONTINUE, CLONE, EDIT, RESUME_SCRIPT, RUN_AGAIN, SEARCH).contains(this);
   }
 
   /**
@@ -58,11 +60,9 @@ public enum RunCommand {
   }
 
   private boolean appliesTo(RunView run) {
-    ScriptView script = run.script();
-    if (script != null
-        && (List.of(CLONE, CONTINUE, STEER, PAUSE).contains(this)
-            || (this == RETRY && script.spec().job() == null))) {
-      // Trainyard has neither the state of a script, nor the folder of one that was not queued.
+    boolean script = run.script() != null;
+    if (script && List.of(CLONE, CONTINUE, STEER, PAUSE, RETRY).contains(this)) {
+      // Trainyard does not have the state of a script.
       return false;
     }
     boolean ended = run.state().isTerminal();
@@ -73,6 +73,8 @@ public enum RunCommand {
       case STOP -> !ended && run.trial() == null && TrainingSentences.reachedIteration(run) > 0;
       case CANCEL, STEER -> !ended;
       case RETRY -> ended && run.state() != RunState.SUCCEEDED;
+      case RESUME_SCRIPT -> script && ended && run.origin() == null;
+      case RUN_AGAIN, SEARCH -> script;
       case CONTINUE -> ended && (run.result() == null || !run.result().keptFrozenEncoder());
       case EXPORT, REMOVE -> ended;
       case ARCHIVE -> ended && !run.archived();

@@ -12,6 +12,8 @@ import io.trainyard.desktop.context.UserNotifications.Action;
 import io.trainyard.desktop.context.UserNotifications.Kind;
 import io.trainyard.desktop.shared.choice.RunStarter;
 import io.trainyard.desktop.shared.runs.RunEntry;
+import io.trainyard.desktop.shared.script.ResumeDialog;
+import io.trainyard.desktop.shared.script.ScriptDialog;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.text.RunTexts;
@@ -80,6 +82,9 @@ public final class RunCommandExecutor {
       case PAUSE -> callForEach(command, runs, RunsClient::pause);
       case RESUME -> callForEach(command, runs, RunsClient::resume);
       case RETRY -> callForEach(command, runs, (client, id) -> starter.retry(id));
+      case RESUME_SCRIPT -> ResumeDialog.show(context, over, first);
+      case RUN_AGAIN -> ScriptDialog.again(context, over, first);
+      case SEARCH -> ScriptDialog.search(context, over, first);
       case STOP ->
           dialogs.confirm(
               over,

@@ -14,7 +14,7 @@ public record DataChooser(PageContext context) {
   private static final List<String> PATTERNS =
       Stream.of(
               "csv", "tsv", "txt", "data", "gz", "xlsx", "ods", "arff", "jsonl", "parquet", "ts",
-              "zip", "npz")
+              "zip", "npz", "py")
           .map(ending -> "*." + ending)
           .toList();
 
@@ -30,6 +30,15 @@ public record DataChooser(PageContext context) {
     List<File> files = FileChoosers.openSeveral(chooser, owner.getScene().getWindow());
     if (files != null) {
       context.navigation().addData(files.stream().map(File::toPath).toList());
+    }
+  }
+
+  void pickScript(Node owner) {
+    FileChooser chooser = FileChoosers.file(context.texts().get("script.choose"));
+    chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter("Python", "*.py"));
+    File file = FileChoosers.open(chooser, owner.getScene().getWindow());
+    if (file != null) {
+      context.navigation().addData(List.of(file.toPath()));
     }
   }
 

@@ -37,6 +37,8 @@ public final class DropInvitation extends VBox {
             Material2OutlinedAL.FOLDER,
             texts.get("datasets.chooseFolder"),
             () -> chooser.pickFolder(this));
+    Button script =
+        Buttons.of(Material2AL.CODE, texts.get("script.choose"), () -> chooser.pickScript(this));
     Button table =
         example("example-table", texts.get("datasets.example.table"), chooser::takeExampleTable);
     Button digits =
@@ -49,9 +51,9 @@ public final class DropInvitation extends VBox {
     Label hint = LabelFactory.wrapped(texts.get("datasets.inviteHint"), "muted");
     Label title = LabelFactory.wrapped(texts.get("datasets.invite"), "big-title");
     forNewcomers = List.of(icon, examples);
-    getChildren().addAll(icon, title, hint, centred(file, folder), examples);
+    getChildren().addAll(icon, title, hint, centred(file, folder, script), examples);
     BooleanBinding refused = context.access().allows(Route.UPLOAD_STAGE).not();
-    List.of(file, folder, examples).forEach(part -> part.disableProperty().bind(refused));
+    List.of(file, folder, script, examples).forEach(part -> part.disableProperty().bind(refused));
     Nodes.showWhile(title, refused.not());
     hint.textProperty()
         .bind(

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.script;
 
+import io.trainyard.contract.script.ScriptJob;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,16 +31,26 @@ public final class ScriptArguments {
       Pattern.compile("\\bdefault\\s*=\\s*(?:[\"']([^\"'\\n]*)[\"']|(-?[\\d.][\\d._e+-]*))\\s*[,)]");
   private static final Pattern OPTION = Pattern.compile("--?[a-zA-Z][\\w.-]*");
 
+  /** The options of the scripts that this window has sent, by archive: none can be downloaded. */
+  private static final Map<String, List<ScriptArgument>> SENT = new ConcurrentHashMap<>();
+
   private ScriptArguments() {}
 
   /** Reads at most one small file. */
   public static List<ScriptArgument> of(ScriptDraft draft) {
-    return of(source(draft), draft.command());
+    ScriptJob job = draft.folder() == null ? draft.earlier().job() : null;
+    return merged(
+        job == null ? declared(source(draft)) : SENT.getOrDefault(job.folder(), List.of()).stream(),
+        draft.command());
   }
 
-  static List<ScriptArgument> of(String source, List<String> command) {
+  static void remember(ScriptJob job, ScriptDraft draft) {
+    SENT.put(job.folder(), declared(source(draft)).toList());
+  }
+
+  private static List<ScriptArgument> merged(Stream<ScriptArgument> declared, List<String> command) {
     Map<String, ScriptArgument> found = new LinkedHashMap<>();
-    Stream.concat(declared(source), given(command)).forEach(it -> found.put(it.option(), it));
+    Stream.concat(declared, given(command)).forEach(it -> found.put(it.option(), it));
     return List.copyOf(found.values());
   }
 

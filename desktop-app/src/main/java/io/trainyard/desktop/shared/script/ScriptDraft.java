@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.script;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.script.ScriptUpload;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,20 @@ public record ScriptDraft(
     @Nullable String onlyFile) {
   public ScriptDraft {
     command = List.copyOf(command);
+  }
+
+  static ScriptDraft of(RunView run) {
+    ScriptSpec spec = Objects.requireNonNull(run.script()).spec();
+    return new ScriptDraft(null, run, spec.command(), null, spec.job() == null ? 0 : spec.job().gpus(), null);
+  }
+
+  /** Whether the cluster has the files of {@code from}, and lets this person use them. */
+  boolean reusesFiles(Person me) {
+    return folder == null
+        && from != null
+        && earlier().job() != null
+        && from.origin() == null
+        && me.owns(from.submittedBy());
   }
 
   /** The script of {@code from}, without its secrets. */

@@ -8,6 +8,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.localcluster.script.ScriptUpload;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Turns a draft into a request. */
@@ -32,6 +33,7 @@ public final class ScriptSender {
     LocalComputer local = context.computer();
     // The form has shown what is sent, in the user's language.
     ScriptSpec spec = draft.upload().send(local.environment(), local.home().folder(), store, _ -> {});
+    ScriptArguments.remember(Objects.requireNonNull(spec.job()), draft);
     return new ScriptRequest(spec, null, null);
   }
 

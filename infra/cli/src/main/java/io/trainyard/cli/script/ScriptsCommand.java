@@ -57,15 +57,14 @@ public final class ScriptsCommand extends ClusterCommand {
     Optional<String> failure = sandboxFailure();
     failure.ifPresent(context.terminal()::printSentence);
     ScriptPermission.warning(failure.isEmpty()).forEach(context.terminal()::printSentence);
-    List<String> all =
-        Stream.concat(before.people().stream(), names.stream()).distinct().sorted().toList();
+    ScriptPermission next = before.allowing(names, failure.isEmpty(), folders);
     // Those who were allowed in a sandbox would now run without one, too.
-    List<String> asked = failure.isPresent() && before.needsSandbox() ? all : names;
+    List<String> asked = failure.isPresent() && before.needsSandbox() ? next.people() : names;
     String question = "Allow scripts of " + String.join(", ", asked) + " on this computer?";
     if (!yes && !(console().isTerminal() && console().confirm(question))) {
       throw new UsageException("Nothing was allowed. Add --yes to confirm.");
     }
-    return save(new ScriptPermission(all, failure.isEmpty(), folders));
+    return save(next);
   }
 
   private void add(
@@ -115,11 +114,7 @@ public final class ScriptsCommand extends ClusterCommand {
       throw new UsageException(
           "Nothing has changed, because not all of these are allowed. " + sentence(allowed));
     }
-    return save(
-        new ScriptPermission(
-            allowed.stream().filter(name -> !names.contains(name)).toList(),
-            before.needsSandbox(),
-            before.folders().stream().filter(it -> !names.contains(it.person())).toList()));
+    return save(before.without(names));
   }
 
   @Command(name = "files", mixinStandardHelpOptions = true)

@@ -61,6 +61,19 @@ public record ScriptPermission(List<String> people, boolean needsSandbox, List<F
     }
   }
 
+  /** Adds people. Whether a sandbox was promised then holds for all, so ask all if it is lost. */
+  public ScriptPermission allowing(List<String> names, boolean sandboxed, List<Folder> allFolders) {
+    List<String> all = Stream.concat(people.stream(), names.stream()).distinct().sorted().toList();
+    return new ScriptPermission(all, sandboxed, allFolders);
+  }
+
+  public ScriptPermission without(List<String> names) {
+    return new ScriptPermission(
+        people.stream().filter(name -> !names.contains(name)).toList(),
+        needsSandbox,
+        folders.stream().filter(folder -> !names.contains(folder.person())).toList());
+  }
+
   public String text() {
     return Stream.of(
             people.stream(),
