@@ -2,6 +2,7 @@ package io.trainyard.desktop.log;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.live.LogBuffer;
@@ -13,37 +14,38 @@ import io.trainyard.desktop.task.TaskRunner;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.PatternSyntaxException;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableList;
+import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
+import javafx.event.EventHandler;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
-import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
-import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows log lines, the newest first, and searches them while the user types. Matches appear with
+ * Shows log lines, the oldest first, and searches them while the user types. Matches appear with
  * the lines around them.
  */
 public final class LogCard {
-  private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
+  private static final KeyCombination FIND = KeyCombination.keyCombination("Shortcut+F");
   private static final PseudoClass NEIGHBOUR = PseudoClass.getPseudoClass("neighbour");
 
   private static final double NODE = 70;
-  private static final double SEARCH_WIDTH = 230;
+  private static final double SEARCH_WIDTH = 260;
 
   private final Translations texts;
   private final TaskRunner tasks;
   private final boolean ofManyNodes;
-  private final ObservableList<Shown> shown = FXCollections.observableArrayList();
-  private final ListView<Shown> list = new ListView<>(shown);
+  private final LineList<Shown> list = new LineList<>(this::copied);
+  private final Button copyAll;
+  private final EventHandler<KeyEvent> find = this::focusSearch;
   private final TextField search = new TextField();
   private final Label state = LabelFactory.of("", "card-note");
   private final Selection selection = new Selection();
@@ -59,6 +61,7 @@ public final class LogCard {
     this.tasks = tasks;
     this.ofManyNodes = ofManyNodes;
     this.key = key;
+    copyAll = Buttons.small(texts.get("run.log.copy"), () -> list.copy(_ -> true));
     build();
   }
 
@@ -74,12 +77,35 @@ public final class LogCard {
   private void build() {
     search.setPromptText(texts.get("run.log.search"));
     search.setAccessibleText(texts.get("run.log.search"));
-    search.textProperty().addListener((p, before, now) -> startSearch());
-    list.getStyleClass().add("log-list");
-    list.setFocusTraversable(true);
+    search.textProperty().addListener((p, before, now) -> {
+      list.reset();
+      startSearch();
+    });
+    copyAll.disableProperty().bind(Bindings.isEmpty(list.getItems()));
+    list.sceneProperty()
+        .subscribe((before, now) -> {
+          if (before != null) {
+            before.removeEventHandler(KeyEvent.KEY_PRESSED, find);
+          }
+          if (now != null) {
+            now.addEventHandler(KeyEvent.KEY_PRESSED, find);
+          }
+        });
     list.setAccessibleText(texts.get(key));
     list.setPlaceholder(LabelFactory.placeholder(texts.get(key + ".empty")));
     list.setCellFactory(view -> new Line());
+  }
+
+  /** JavaFX ignores the request while the log is hidden. */
+  private void focusSearch(KeyEvent event) {
+    if (FIND.match(event)) {
+      search.requestFocus();
+    }
+  }
+
+  private String copied(Shown row) {
+    String origin = texts.formats().time(row.line().at()) + " " + row.line().nodeId() + " ";
+    return Words.safe(ofManyNodes ? origin : "") + Words.safeLine(row.text());
   }
 
   /** A card with the search above the lines. */
@@ -89,7 +115,7 @@ public final class LogCard {
       VBox.setVgrow(list, Priority.ALWAYS);
       VBox body = new VBox(search, list);
       body.getStyleClass().add("log-body");
-      known = new PanelCard(texts.get(key)).tools(state).body(body);
+      known = new PanelCard(texts.get(key)).tools(state, copyAll).body(body);
       card = known;
     }
     return known;
@@ -103,7 +129,7 @@ public final class LogCard {
   /** The controls that belong to {@link #lines}. */
   public List<Node> tools() {
     search.setPrefWidth(SEARCH_WIDTH);
-    return List.of(state, search);
+    return List.of(state, search, copyAll);
   }
 
   /** Replaces the text of the empty list. */
@@ -125,7 +151,7 @@ public final class LogCard {
     searching = null;
     buffer = next;
     version = -1;
-    shown.clear();
+    list.reset();
     refresh();
   }
 
@@ -136,15 +162,7 @@ public final class LogCard {
   }
 
   private void startSearch() {
-    LogSearch query;
-    try {
-      query = LogSearch.of(search.getText());
-    } catch (PatternSyntaxException e) {
-      search.pseudoClassStateChanged(ERROR, true);
-      state.setText(texts.get("run.log.wrong"));
-      return;
-    }
-    search.pseudoClassStateChanged(ERROR, false);
+    LogSearch query = LogSearch.of(search.getText());
     RunningTask earlier = searching;
     if (earlier != null) {
       earlier.cancel();
@@ -162,16 +180,7 @@ public final class LogCard {
   private void showResult(LogSearch query, List<Shown> lines, long at) {
     searching = null;
     version = at;
-    // Replacing all items would lose the scroll position, so add only the new ones if possible.
-    int added = lines.size() - shown.size();
-    if (query.pattern() == null
-        && added > 0
-        && !shown.isEmpty()
-        && lines.get(added).equals(shown.get(0))) {
-      shown.addAll(0, lines.subList(0, added));
-    } else {
-      shown.setAll(lines);
-    }
+    list.update(lines);
     long hits = lines.stream().filter(Shown::found).count();
     String following = live ? texts.get("run.log.following") : "";
     state.setText(
@@ -193,8 +202,7 @@ public final class LogCard {
       node.setMinWidth(NODE);
       node.setPrefWidth(NODE);
       row.getStyleClass().add("log-row");
-      row.setMinWidth(0);
-      setPrefWidth(0);
+      message.setMinWidth(Label.USE_PREF_SIZE);
     }
 
     @Override
@@ -203,16 +211,13 @@ public final class LogCard {
       pseudoClassStateChanged(NEIGHBOUR, item != null && !item.found());
       if (empty || item == null) {
         setGraphic(null);
-        setTooltip(null);
         return;
       }
       LogLine line = item.line();
-      String text = Words.safe(line.message().strip());
       at.setText(texts.formats().time(line.at()));
       node.setText(line.nodeId());
-      message.setText(text);
+      message.setText(Words.safeLine(item.text()));
       message.getStyleClass().setAll("label", "log-text", "log-" + tone(line));
-      setTooltip(new Tooltip(line.nodeId() + "\n" + text));
       setGraphic(row);
     }
   }

@@ -2,10 +2,10 @@ package io.trainyard.desktop.log;
 
 import io.trainyard.contract.telemetry.LogLine;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,38 +17,46 @@ import org.jspecify.annotations.Nullable;
 public record LogSearch(@Nullable Pattern pattern) {
   private static final int CONTEXT = 2;
 
-  /** A line of the result, which either matches or only surrounds a match. */
-  public record Shown(LogLine line, boolean found) {}
+  /** A row of the result: a line of a message that either matches or only surrounds a match. */
+  public record Shown(LogLine line, String text, boolean found) {}
 
-  /** Matches every line if the text is blank. */
-  public static LogSearch of(String text) throws PatternSyntaxException {
-    return new LogSearch(
-        text.isBlank()
-            ? null
-            : Pattern.compile(text, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE));
+  /** Matches every line if the text is blank. What is no regular expression is taken as it is. */
+  public static LogSearch of(String text) {
+    int flags = Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
+    try {
+      return new LogSearch(text.isBlank() ? null : Pattern.compile(text, flags));
+    } catch (PatternSyntaxException _) {
+      return new LogSearch(Pattern.compile(text, flags | Pattern.LITERAL));
+    }
   }
 
-  /** Returns the matches among these lines, newest first. */
-  public List<Shown> find(List<LogLine> lines) throws InterruptedException {
-    List<Shown> shown = new ArrayList<>();
+  /** Returns the matches among these lines, in their order. */
+  public List<Shown> find(List<LogLine> messages) throws InterruptedException {
+    List<Shown> lines =
+        messages.stream()
+            .flatMap(line -> rows(line.message()).map(text -> new Shown(line, text, true)))
+            .toList();
     if (pattern == null) {
-      lines.forEach(line -> shown.add(new Shown(line, true)));
-      Collections.reverse(shown);
-      return shown;
+      return lines;
     }
     boolean[] found = new boolean[lines.size()];
     for (int i = 0; i < found.length; i++) {
-      found[i] = pattern.matcher(new InterruptibleText(lines.get(i).message())).find();
+      found[i] = pattern.matcher(new InterruptibleText(lines.get(i).text())).find();
       if (Thread.interrupted()) {
         throw new InterruptedException("The search was interrupted.");
       }
     }
-    for (int i = found.length - 1; i >= 0; i--) {
+    List<Shown> shown = new ArrayList<>();
+    for (int i = 0; i < found.length; i++) {
       if (isNearFound(found, i)) {
-        shown.add(new Shown(lines.get(i), found[i]));
+        shown.add(new Shown(lines.get(i).line(), lines.get(i).text(), found[i]));
       }
     }
     return shown;
+  }
+
+  private static Stream<String> rows(String message) {
+    return message.isEmpty() ? Stream.of("") : message.lines();
   }
 
   private static boolean isNearFound(boolean[] found, int at) {

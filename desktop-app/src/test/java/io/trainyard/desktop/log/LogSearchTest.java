@@ -7,7 +7,6 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.desktop.log.LogSearch.Shown;
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +19,7 @@ class LogSearchTest {
     List<Shown> shown = LogSearch.of(" ").find(LINES);
 
     assertThat(shown).hasSize(10).allMatch(Shown::found);
-    assertThat(shown.get(0).line().message()).isEqualTo("line 9");
+    assertThat(shown.get(0).line().message()).isEqualTo("line 0");
   }
 
   @Test
@@ -28,13 +27,22 @@ class LogSearchTest {
     List<Shown> shown = LogSearch.of("loss \\d").find(LINES);
 
     assertThat(shown.stream().map(s -> s.line().message()))
-        .containsExactly("line 7", "line 6", "Loss 0.1", "line 4", "line 3");
+        .containsExactly("line 3", "line 4", "Loss 0.1", "line 6", "line 7");
     assertThat(shown.stream().filter(Shown::found)).hasSize(1);
   }
 
   @Test
-  void rejectsAnInvalidExpression() {
-    assertThatThrownBy(() -> LogSearch.of("(")).isInstanceOf(PatternSyntaxException.class);
+  void takesAnInvalidExpressionAsText() throws InterruptedException {
+    assertThat(LogSearch.of("main(").find(List.of(line(1, "in Main()")))).hasSize(1);
+  }
+
+  @Test
+  void aTracebackKeepsItsOrderAndIndentation() throws InterruptedException {
+    List<LogLine> lines = List.of(line(1, "Traceback\n  File a\r\n    1 / 0"), line(2, ""));
+
+    assertThat(LogSearch.of("").find(lines))
+        .extracting(Shown::text)
+        .containsExactly("Traceback", "  File a", "    1 / 0", "");
   }
 
   @Test

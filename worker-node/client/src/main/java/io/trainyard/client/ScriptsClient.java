@@ -17,8 +17,10 @@ import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptTraining;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import okhttp3.Response;
 
 /**
  * Requests about the runs of users' scripts. Blocking; thread-safe; failures are
@@ -87,6 +89,13 @@ public final class ScriptsClient {
         throw e;
       }
       return upload(Call.of(Route.SCRIPT_ARCHIVE_STORE), zip, progress, ScriptArchive.class);
+    }
+  }
+
+  /** Returns the start of a file of a run, as it is now. The rest is not transferred. */
+  public byte[] firstBytes(String runId, String name, int most) throws IOException {
+    try (Response answer = calls.open(Call.of(Route.SCRIPT_FILE, runId).query("name", name))) {
+      return answer.body().byteStream().readNBytes(most);
     }
   }
 

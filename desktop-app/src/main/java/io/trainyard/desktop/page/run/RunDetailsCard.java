@@ -98,9 +98,9 @@ final class RunDetailsCard {
     // A script can have a thousand facts, which are laid out only while they are seen.
     pending = facts;
     showFacts();
-    // A script runs once.
-    Nodes.setShown(attemptsTab, run.script() == null);
-    if (run.script() != null && attemptsTab.isSelected()) {
+    // A script runs once unless it is resumed.
+    Nodes.setShown(attemptsTab, run.script() == null || run.attempts().size() > 1);
+    if (!attemptsTab.isVisible() && attemptsTab.isSelected()) {
       choice.select(0);
     }
     attempts

@@ -11,9 +11,11 @@ import io.trainyard.desktop.context.UserNotifications.Action;
 import io.trainyard.desktop.context.UserNotifications.Kind;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.system.file.FileNames;
 import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.script.queue.FileList;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;
@@ -37,6 +39,7 @@ import javafx.scene.SnapshotParameters;
 import javafx.scene.paint.Color;
 import javafx.scene.transform.Transform;
 import javafx.stage.FileChooser;
+import javafx.stage.Window;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 
@@ -91,15 +94,33 @@ record RunFiles(
     if (run != null && file != null) {
       context.run(
           context.texts().get("script.saveFile", kept.name()),
-          progress -> {
-            context
-                .client()
-                .scripts()
-                .download(run.runId(), kept, file.toPath(), progress::reportBytes);
-            return file;
-          },
-          // No offer to open it: it may be another person's program.
-          done -> context.succeeded(context.texts().get("run.export.done"), done.toString()));
+          progress -> downloads(run).save(kept, file.toPath(), progress::reportBytes),
+          saved -> savedFiles(file.toPath(), saved ? List.of() : List.of(kept.name())));
+    }
+  }
+
+  void saveAll(Window over) {
+    RunView run = viewModel.run().get();
+    String title = context.texts().get("script.saveAll");
+    File parent = run == null ? null : FileChoosers.folder(title, over);
+    if (run != null && parent != null) {
+      context.run(
+          title,
+          progress -> downloads(run).saveAll(parent.toPath(), RunTexts.name(run), progress),
+          saved -> savedFiles(saved.folder(), saved.skipped()));
+    }
+  }
+
+  private ScriptDownloads downloads(RunView run) {
+    return new ScriptDownloads(context.client(), run.runId());
+  }
+
+  /** No offer to open them: they may be another person's programs. */
+  private void savedFiles(Path place, List<String> skipped) {
+    if (skipped.isEmpty()) {
+      context.succeeded(context.texts().get("run.export.done"), place.toString());
+    } else {
+      context.warn(context.texts().get("script.notSaved", FileList.of(skipped)), place.toString());
     }
   }
 

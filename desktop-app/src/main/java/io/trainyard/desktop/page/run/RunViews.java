@@ -73,7 +73,7 @@ final class RunViews extends VBox implements AutoCloseable {
     network = new NetworkView(context, layers);
     networkTab = add("run-network", texts.get("network.title"), network);
     add("run-log", texts.get("run.view.log"), log);
-    kept = new ScriptFilesView(texts, files);
+    kept = new ScriptFilesView(context, files);
     filesTab = add("run-files", texts.get("script.files"), kept);
     media = new MediaView(context);
     ToggleButton mediaTab = add("run-media", texts.get("script.media"), media);
@@ -185,8 +185,8 @@ final class RunViews extends VBox implements AutoCloseable {
     Stream.of(resultTab, tryTab, addTab, useTab)
         .forEach(tab -> Nodes.setShown(tab, script == null));
     Nodes.setShown(filesTab, script != null);
-    if (script != null) {
-      kept.show(script);
+    if (now != null && script != null) {
+      kept.show(now.runId(), script);
     }
     useTab.setDisable(!done);
     resultTab.setDisable(!done);

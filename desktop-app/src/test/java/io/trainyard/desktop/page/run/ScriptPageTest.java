@@ -14,8 +14,11 @@ import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,10 +164,40 @@ class ScriptPageTest {
         "#run-files",
         page -> {
           page.applyCss();
-          ((Button) page.lookup(".row .button")).fire();
+          ((Button) page.lookup("#save-file")).fire();
         });
 
     assertThat(folder.resolve("best.pt")).hasBinaryContent(weights);
+  }
+
+  @Test
+  void saveAllTakesANewFolderAndTheNewestVersionOfAReplacedFile() throws Exception {
+    byte[] weights = {1, 2, 3};
+    String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(weights));
+    var versions = List.of("0".repeat(64), hash).iterator();
+    master.on(RUN + "/file", weights);
+    master.onEach(
+        RUN,
+        () ->
+            SampleScripts.run(
+                "s",
+                RunState.RUNNING,
+                json -> json.withArray("/script/files").addPOJO(new ScriptFile("out/a.pt", versions.next(), 3))));
+    Files.createDirectory(folder.resolve("train"));
+
+    window.context(cluster, folder).run("", progress -> new ScriptDownloads(master.client(), "s").saveAll(folder, "train", progress), _ -> {});
+    window.tasks().doAll();
+
+    assertThat(folder.resolve("train-2/out/a.pt")).hasBinaryContent(weights);
+  }
+
+  @Test
+  void onlyTextHasLinesInThePreviewEvenIfItsLastCharacterIsCut() {
+    byte[] text = "a\n\tb€".getBytes(StandardCharsets.UTF_8);
+
+    assertThat(FilePreview.lines(Arrays.copyOf(text, text.length - 1))).containsExactly("a", "        b");
+    assertThat(FilePreview.lines(new byte[] {(byte) 0x80, 2, 'a'})).isEmpty();
+    assertThat(FilePreview.lines(new byte[] {'P', 'K', 0})).isEmpty();
   }
 
   @Test

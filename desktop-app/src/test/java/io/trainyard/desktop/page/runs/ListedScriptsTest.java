@@ -81,10 +81,10 @@ class ListedScriptsTest {
                 json.withObject("/script/spec")
                     .putPOJO("job", new ScriptJob("a".repeat(64), null, 0, null, null, null)));
 
-    assertThat(commands(SCRIPT)).containsExactly("OPEN", "CANCEL", "EDIT");
+    assertThat(commands(SCRIPT)).containsExactly("OPEN", "CANCEL", "RUN_AGAIN", "SEARCH", "EDIT");
     assertThat(commands(SampleScripts.run("s", RunState.FAILED)))
-        .containsExactly("OPEN", "EDIT", "ARCHIVE", "EXPORT", "REMOVE");
-    assertThat(commands(queued)).contains("RETRY");
+        .containsExactly("OPEN", "RESUME_SCRIPT", "RUN_AGAIN", "SEARCH", "EDIT", "ARCHIVE", "EXPORT", "REMOVE");
+    assertThat(commands(queued)).contains("RUN_AGAIN").doesNotContain("RETRY");
   }
 
   private static Stream<String> commands(RunView run) {

@@ -15,18 +15,14 @@ import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptView;
-import io.trainyard.localcluster.install.SystemRequirements;
+import io.trainyard.localcluster.script.SavedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -36,8 +32,6 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard files}: lists or downloads the files that the run of a script keeps. */
 @Command(name = "files", mixinStandardHelpOptions = true)
 public final class FilesCommand extends ClusterCommand {
-  private static final Pattern WINDOWS_DEVICE =
-      Pattern.compile("(?i)(^|/)(con|prn|aux|nul|com\\d|lpt\\d) *([./]|$)");
 
   @Parameters(index = "0", paramLabel = "RUN", descriptionKey = "reference.run")
   private String run = "";
@@ -103,22 +97,6 @@ public final class FilesCommand extends ClusterCommand {
             () -> new UsageException("The run has no file \"" + Words.printable(name) + "\"."));
   }
 
-  /** Returns empty for a name that this system refuses, or takes for that of a saved file. */
-  static Optional<Path> target(Path folder, String name, Collection<Path> saved) {
-    try {
-      Path target = folder.resolve(name);
-      for (Path other : saved) {
-        if (Files.exists(target) && Files.isSameFile(target, other)) {
-          return Optional.empty();
-        }
-      }
-      boolean device = SystemRequirements.isWindows() && WINDOWS_DEVICE.matcher(name).find();
-      return device ? Optional.empty() : Optional.of(target);
-    } catch (InvalidPathException | IOException refused) {
-      return Optional.empty();
-    }
-  }
-
   /**
    * Downloads files in place of earlier ones, names those that it skips, and returns the others.
    */
@@ -126,7 +104,7 @@ public final class FilesCommand extends ClusterCommand {
       CommandContext context, String id, List<ScriptFile> files, Path folder, boolean shown) {
     Map<ScriptFile, Path> saved = new LinkedHashMap<>();
     for (ScriptFile file : files) {
-      Path target = target(folder, file.name(), saved.values()).orElse(null);
+      Path target = SavedFiles.target(folder, file.name(), saved.values()).orElse(null);
       if (target == null) {
         context
             .terminal()

@@ -29,6 +29,17 @@ public final class Words {
     return safe.toString();
   }
 
+  /** Like {@link #safe}, for a line of output or code: tabs reach to every eighth column. */
+  public static String safeLine(String line) {
+    StringBuilder wide = new StringBuilder(line.length());
+    int from = 0;
+    for (int tab = line.indexOf('\t'); tab >= 0; tab = line.indexOf('\t', from)) {
+      wide.append(line, from, tab).repeat(' ', 8 - wide.length() % 8);
+      from = tab + 1;
+    }
+    return safe(wide.append(line, from, line.length()).toString());
+  }
+
   /** Names all entries of a list: "a, b or c". */
   public static String all(List<String> words, String conjunction) {
     int last = words.size() - 1;

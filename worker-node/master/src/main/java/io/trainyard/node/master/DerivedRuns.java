@@ -64,7 +64,9 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
 
   /** Queues a script again. Another person would get its data, and lend it their permission. */
   static NewRun requeue(Run parent, @Nullable String person, @Nullable List<String> command) {
-    requireEnded(parent, "cancel it first");
+    if (command == null) {
+      requireEnded(parent, "cancel it first");
+    }
     if (parent.submission().origin() != null) {
       refuseScript(parent);
     } else if (!Objects.equals(parent.spec().submittedBy(), person)) {

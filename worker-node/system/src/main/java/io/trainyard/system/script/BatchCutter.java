@@ -98,7 +98,8 @@ final class BatchCutter {
   }
 
   private void addLine(Line line) {
-    String text = Words.safe(hidden(line.text(), ScriptLimits.MAX_LINE_LENGTH));
+    String wide = Words.safeLine(hidden(line.text(), ScriptLimits.MAX_LINE_LENGTH));
+    String text = ScriptLimits.shortened(wide, ScriptLimits.MAX_LINE_LENGTH);
     makeRoom(List.of(text, lines.size()));
     if (line.error()) {
       errors.add(lines.size());

@@ -1,4 +1,4 @@
-package io.trainyard.cli.run;
+package io.trainyard.localcluster.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,16 +9,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FilesTargetTest {
+class SavedFilesTest {
   @Test
   void aRefusedNameAndASecondNameOfASavedFileAreSkipped(@TempDir Path folder) throws IOException {
     Path saved = Files.createFile(folder.resolve("a.pt"));
     // As "A.pt" is on a disk that ignores case.
     Files.createLink(folder.resolve("same.pt"), saved);
 
-    assertThat(FilesCommand.target(folder, "same.pt", List.of(saved))).isEmpty();
-    assertThat(FilesCommand.target(folder, "a\0", List.of(saved))).isEmpty();
-    assertThat(FilesCommand.target(folder, "b.pt", List.of(saved)))
+    assertThat(SavedFiles.target(folder, "same.pt", List.of(saved))).isEmpty();
+    assertThat(SavedFiles.target(folder, "a\0", List.of(saved))).isEmpty();
+    assertThat(SavedFiles.target(folder, "b.pt", List.of(saved)))
         .contains(folder.resolve("b.pt"));
   }
 }
