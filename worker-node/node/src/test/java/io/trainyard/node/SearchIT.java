@@ -80,7 +80,7 @@ class SearchIT {
   private static SearchRequest request() {
     TaskRequest run =
         new TaskRequest(null, 9, null, null, null, null, "Digits", null, null, Map.of());
-    return new SearchRequest("mlp", Map.of("learningRate", "0.0001..0.01"), 10, null, null, run);
+    return new SearchRequest("mlp", Map.of("learningRate", "0.0001..0.01"), 10, null, null, run, null);
   }
 
   private static void check(SearchView ended) {

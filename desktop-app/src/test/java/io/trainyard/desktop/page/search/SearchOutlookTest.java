@@ -45,7 +45,7 @@ class SearchOutlookTest {
 
   private String forecast(String model, SearchMethod method, @Nullable Integer minutes) {
     SearchSpec search =
-        new SearchRequest(model, Map.of("dropout", "0..0.5"), 9, minutes, method, null)
+        new SearchRequest(model, Map.of("dropout", "0..0.5"), 9, minutes, method, null, null)
             .toSpec(null);
     WorkerView worker =
         new WorkerView("UP", "w", "a", "cpu", 1, 1, List.of(), null, null, null, null);

@@ -100,7 +100,7 @@ final class SearchOptions {
     }
     TaskRequest common = hyperparameters.request(datasetToUse, workers, name, tags, null);
     return new SearchRequest(
-        model == null ? ModelType.AUTO : model, space(), runs, minutes, method, common);
+        model == null ? ModelType.AUTO : model, space(), runs, minutes, method, common, null);
   }
 
   boolean isOfScript() {

@@ -3,6 +3,8 @@ package io.trainyard.cli.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleSearches;
 import io.trainyard.contract.codec.Json;
@@ -246,4 +248,23 @@ class SearchCommandTest {
           4.2,
           null,
           null);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --set lr=1,2 -- python a.py {lr} | either --maximize or --minimize
+          --set lr=1,2 --maximize f1 python a.py | after --
+          cnn --set lr=1,2 --maximize f1 -- python a.py {lr} | either a model type
+          --set lr=1,2 --maximize f1 --dataset iris -- python a.py {lr} | only --epochs and --seed
+          --set lr=1,2 --maximize f1 -- python a.py @list | does not use
+          --set lr=0..1 --maximize f1 -- python a.py {lr} | 0.0..1.0
+          cnn --set dropout=0,0.2 --gpus 1 | need the command of a script
+          """)
+  void refusesAWrongSearchOverAScriptBeforeItSendsAnything(String words, String message) {
+    assertThat(cluster.run(("search " + words).split(" "))).isEqualTo(2);
+
+    assertThat(cluster.err()).containsIgnoringWhitespaces(message);
+  }
 }

@@ -28,7 +28,7 @@ class ForecasterChoiceTest {
   @Test
   void aForecastGetsThePretrainedMemberUnlessTheUserOrASearchWantsNone() {
     SearchRequest search =
-        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS);
+        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS, null);
 
     TrainingSpec trial =
         cluster.settings().complete(null, search.common(), GivenSettings.of(search), SALES);
@@ -48,7 +48,7 @@ class ForecasterChoiceTest {
     TaskRequest common =
         new TaskRequest("data", null, null, null, null, null, null, null, null, given);
     SearchRequest search =
-        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, common);
+        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, common, null);
     TrainingSpec trial = cluster.settings().complete(null, common, GivenSettings.of(search), SALES);
     return new SearchFinalChoice(cluster.settings(), SALES)
         .of(search, search.toSpec(trial, SALES.view().id()))

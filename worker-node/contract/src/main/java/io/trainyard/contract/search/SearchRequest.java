@@ -60,17 +60,6 @@ public record SearchRequest(
     space = space == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(space));
   }
 
-  /** Asks for a search whose trials are trainings. */
-  public SearchRequest(
-      @Nullable String model,
-      Map<String, String> space,
-      @Nullable Integer runs,
-      @Nullable Integer minutes,
-      @Nullable SearchMethod method,
-      @Nullable TaskRequest run) {
-    this(model, space, runs, minutes, method, run, null);
-  }
-
   public static SearchRequest ofScript(
       ScriptSearch script,
       Map<String, String> space,
@@ -168,7 +157,7 @@ public record SearchRequest(
         minutes,
         commonSettings(common, single),
         datasetId,
-        common.priority() == null ? DEFAULT_PRIORITY : common.priority());
+        common.priority() == null ? DEFAULT_PRIORITY : common.priority(), null, null);
   }
 
   /** The highest learning rate of a trial. Throws the same problems as {@link #toSpec}. */

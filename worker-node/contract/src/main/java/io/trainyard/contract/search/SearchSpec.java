@@ -36,18 +36,6 @@ public record SearchSpec(
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
   }
 
-  /** Creates the settings of a search whose trials are trainings. */
-  public SearchSpec(
-      SearchMethod method,
-      Map<String, String> space,
-      int runs,
-      @Nullable Integer minutes,
-      RunSpec run,
-      @Nullable String datasetId,
-      int priority) {
-    this(method, space, runs, minutes, run, datasetId, priority, null, null);
-  }
-
   /** The highest learning rate of a trial. */
   public double highestLearningRate() {
     SearchRange varied =

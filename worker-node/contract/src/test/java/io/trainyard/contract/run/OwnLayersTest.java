@@ -43,7 +43,7 @@ class OwnLayersTest {
   private static List<Map<String, Object>> trials(
       Map<String, Object> defaults, Map<String, Object> given, Map<String, String> space) {
     SearchSpec search =
-        new SearchRequest("cnn", space, null, null, SearchMethod.GRID, request(given))
+        new SearchRequest("cnn", space, null, null, SearchMethod.GRID, request(given), null)
             .toSpec(request(given).toSpec(ModelType.CNN, settings(defaults)), null);
     return TrialSettingsGenerator.all(search).stream()
         .map(values -> TrialSettingsGenerator.run(search, 1, values).hyperparameters().additional())

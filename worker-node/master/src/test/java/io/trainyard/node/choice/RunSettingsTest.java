@@ -198,7 +198,7 @@ class RunSettingsTest {
   @Test
   void aSearchOfATableWithoutATypeVariesTheTabularRecipe() {
     SearchRequest search =
-        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS);
+        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS, null);
 
     TrainingSpec trial =
         cluster

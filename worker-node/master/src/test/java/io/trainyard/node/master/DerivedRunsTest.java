@@ -114,7 +114,7 @@ class DerivedRunsTest {
                 search.minutes(),
                 search.run().training().withChoice(weaker.choice()),
                 search.datasetId(),
-                search.priority()))
+                search.priority(), null, null))
         .runningTrial()
         .succeeded(1, 0.9);
 

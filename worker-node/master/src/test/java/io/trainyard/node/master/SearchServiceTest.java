@@ -3,6 +3,14 @@ package io.trainyard.node.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.node.run.RunScenario;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.search.ScriptSearch;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
+import java.util.function.Function;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -52,7 +60,7 @@ class SearchServiceTest {
   private static SearchRequest request(Map<String, String> space) {
     TaskRequest run =
         new TaskRequest(null, null, null, null, null, null, "digits", null, null, Map.of());
-    return new SearchRequest("mlp", space, null, null, null, run);
+    return new SearchRequest("mlp", space, null, null, null, run, null);
   }
 
   @Test
@@ -78,7 +86,7 @@ class SearchServiceTest {
   @Test
   void searchesWithoutANameAreNumberedAndSoAreTheirTrials() {
     SearchRequest request =
-        new SearchRequest("mlp", Map.of("dropout", "0,0.5"), null, null, null, null);
+        new SearchRequest("mlp", Map.of("dropout", "0,0.5"), null, null, null, null, null);
 
     assertThat(searches.submit(request, null, null).name()).isEqualTo("mnist-search-1");
     String second = searches.submit(request, null, null).searchId();
@@ -111,7 +119,7 @@ class SearchServiceTest {
   @Test
   void refusesMoreRunsThanANarrowRangeHas() {
     SearchRequest request =
-        new SearchRequest("mlp", Map.of("dropout", "0.1..0.101"), 9, null, null, null);
+        new SearchRequest("mlp", Map.of("dropout", "0.1..0.101"), 9, null, null, null, null);
 
     assertThat(refusal(request, null)).hasMessage("The space has only 2 different trials, not 9.");
   }
@@ -255,7 +263,7 @@ class SearchServiceTest {
 
     SearchView search =
         searches.submit(
-            new SearchRequest("Auto", Map.of(key, range), null, null, null, null), null, null);
+            new SearchRequest("Auto", Map.of(key, range), null, null, null, null, null), null, null);
 
     assertThat(search.model()).isEqualTo(model);
     assertThat(search.encoder()).isEqualTo(encoder);
@@ -268,5 +276,27 @@ class SearchServiceTest {
 
     assertThat(Objects.requireNonNull(searches.submit(request, null, null).choice()).codedReasons())
         .containsExactly(SettingNote.IDLE_ADAMW.reason());
+  }
+
+  @Test
+  void aSearchFromAnOwnRunGetsItsFolderAndSecrets() {
+    ScriptRunSpec own = RunScenario.scriptSpec("alice", 1);
+    ScriptSpec script = own.script().withCommand(List.of("python", "a.py", "--token", "abc"));
+    journal.scenario.then(Submitted.of("own", new ScriptRunSpec(script, null, List.of(), "alice"), "h"));
+    List<String> shown = List.of("python", "a.py", "--token", "***", "{lr}");
+    var sent = new ScriptRequest(script.withJob(null).withCommand(shown), null, null);
+    Function<@Nullable String, SearchRequest> from =
+        run ->
+            SearchRequest.ofScript(
+                new ScriptSearch(sent, run, new SearchGoal("f1", true, null), null),
+                Map.of("lr", "1,2"), null, null, null);
+
+    SearchView search = searches.submit(from.apply("own"), null, "alice");
+
+    assertThat(search.name()).isEqualTo("a-search-1");
+    assertThat(journal.registry().searches().newestFirst().getFirst().nextRun().asScript())
+        .contains(script.withCommand(List.of("python", "a.py", "--token", "abc", "2")));
+    assertThat(refusal(from.apply("own"), "of the host").problem().field()).isEqualTo("from");
+    assertThat(refusal(from.apply(null), "without a job").problem().field()).isEqualTo("script");
   }
 }

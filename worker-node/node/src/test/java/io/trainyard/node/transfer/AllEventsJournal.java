@@ -1,5 +1,6 @@
 package io.trainyard.node.transfer;
 
+import io.trainyard.node.search.SearchScenario;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
@@ -132,7 +133,7 @@ public final class AllEventsJournal {
             null,
             RunScenario.spec(),
             "dataset",
-            -100);
+            -100, null, null);
     then(
         new SearchSubmitted("s", spec, "hash-s", null),
         new Submitted(
@@ -147,6 +148,13 @@ public final class AllEventsJournal {
         new SearchControlled("gone search", SearchAction.CANCEL),
         new SearchEnded("gone search", null, null, null),
         new SearchRemoved("gone search"));
+    Trial first = new Trial("script search", 1);
+    then(
+        new SearchSubmitted(first.searchId(), SearchScenario.scriptSpec(1, 9), "hash-t", null),
+        new Submitted("script trial", RunScenario.scriptSpec("host", 0), "hash-t", null, null, -100, first, null),
+        new JournalEvent.TrialMeasured(first.searchId(), 1, 1, 0.5),
+        new CancelRequested("script trial", null, null),
+        new SearchEnded(first.searchId(), null, null, null));
   }
 
   private void aScript() {

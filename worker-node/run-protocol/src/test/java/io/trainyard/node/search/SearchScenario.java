@@ -1,5 +1,10 @@
 package io.trainyard.node.search;
 
+import org.jspecify.annotations.Nullable;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.search.ScriptSearch;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.journal.JournalEvent.Claimed;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
 import io.trainyard.contract.journal.JournalEvent.Started;
@@ -35,7 +40,7 @@ public final class SearchScenario {
   /** The settings of a search with learning rates from 0.0001 to 0.01 and 9 epochs. */
   public static SearchSpec spec(SearchMethod method, int runs) {
     return new SearchRequest(
-            "mlp", Map.of("learningRate", "0.0001..0.01"), runs, null, method, null)
+            "mlp", Map.of("learningRate", "0.0001..0.01"), runs, null, method, null, null)
         .toSpec(null);
   }
 
@@ -96,5 +101,17 @@ public final class SearchScenario {
     PhaseTimes times = new PhaseTimes(0, 1, 0, 0, 0);
     return SampleRecords.runResult(
         model, 1, 1, 9, 90, 0.1, accuracy, 0.8, 0.2, List.of(), 1000, times);
+  }
+
+  /** A search over a script that tries the learning rates 1 to 9, and maximizes "f1". */
+  public static SearchSpec scriptSpec(int runs, @Nullable Integer values) {
+    ScriptSpec script =
+        RunScenario.scriptSpec("host", 0)
+            .script()
+            .withCommand(List.of("python", "train.py", "--token", "abc", "--lr={lr}"));
+    var search =
+        new ScriptSearch(
+            new ScriptRequest(script, null, null), null, new SearchGoal("f1", true, values), null);
+    return SearchRequest.ofScript(search, Map.of("lr", "1..9"), runs, null, null).checkedScript();
   }
 }

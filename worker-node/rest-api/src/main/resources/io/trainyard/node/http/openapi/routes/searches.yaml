@@ -15,8 +15,9 @@ routes:
       `0.0001..0.01`, which is logarithmic if its ends differ by a factor of 10 or more, or options
       such as `0,0.2,0.5`; options that are lists are separated by a slash, such as `64,32/128`.
       `run` has what all trials have in common. With `auto` as `model`, the master chooses it as for
-      a run. All trials are checked before the first one starts. Repeating the request with the same
-      `Idempotency-Key` returns the same search.
+      a run. A search over a script has `script` in place of `model` and `run`; each key of `space`
+      is then a placeholder such as `{lr}` in its command. All trials are checked before the first one
+      starts. Repeating the request with the same `Idempotency-Key` returns the same search.
     request:
       headers:
         {{> idempotency-key}}
@@ -27,6 +28,8 @@ routes:
       - INVALID_HYPERPARAMETER
       - UNSUPPORTED_SHAPE
       - DATASET_NOT_FOUND
+      - RUN_NOT_FOUND
+      - NOT_FOUND
       - IDEMPOTENCY_CONFLICT
       - CASSANDRA_UNAVAILABLE
       - KAFKA_UNAVAILABLE
