@@ -28,7 +28,7 @@ def search(space: dict[str, str], fixed: dict[str, Any], epochs: int, method: st
     command += [f"--{name}={value}" for name, value in fixed.items()]
     command += [f"--{name}={{{name}}}" for name in space]
     lines = trainyard("search", *options, "--env=OMP_NUM_THREADS=1", "--", *command)
-    ended = json.loads(lines.splitlines()[-1])["data"]
+    ended = json.loads(lines.splitlines()[-1])
     start, end = (datetime.fromisoformat(ended[key]) for key in ("submittedAt", "endedAt"))
     return ended | {"seconds": (end - start).total_seconds()}
 

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.desktop.shared.script.ResumeDialog;
+import io.trainyard.contract.team.Person;
 import io.trainyard.contract.score.Score;
 import java.util.Comparator;
 import io.trainyard.contract.search.SearchView;
@@ -36,6 +38,7 @@ final class BestTrialCard extends TitledCard {
   private final StatePill label = new StatePill();
   private final Button open;
   private final Button compare;
+  private final Button resume;
   private final TextField command = new TextField();
   private final HBox commandLine;
   private String bestRunId = "";
@@ -53,6 +56,7 @@ final class BestTrialCard extends TitledCard {
             texts.get("search.openRun"),
             () -> context.navigation().openRun(bestRunId));
     compare = Buttons.withId("compare-best", texts.get("search.compare"), () -> context.navigation().compare(compared));
+    resume = Buttons.withId("resume-best", texts.get("search.resume"), this::resume);
     command.setEditable(false);
     command.setId("search-command");
     command.setAccessibleText(texts.get("search.command"));
@@ -66,7 +70,7 @@ final class BestTrialCard extends TitledCard {
     score.setMinWidth(KeyFigureLabel.USE_PREF_SIZE);
     getChildren()
         .addAll(
-            LabelFactory.line(8, score, LabelFactory.spacer(), compare, open),
+            LabelFactory.line(8, score, LabelFactory.spacer(), compare, resume, open),
             settings,
             noise,
             commandLine);
@@ -86,6 +90,12 @@ final class BestTrialCard extends TitledCard {
             .limit(COMPARED_TRIALS)
             .map(TrialView::runId)
             .toList();
+    Nodes.setShown(
+        resume,
+        search.script() != null
+            && search.endedAt() != null
+            && !bestRunId.isEmpty()
+            && context.snapshot().me().name().equals(Person.nameOf(search.submittedBy())));
     compare.setDisable(compared.size() < 2);
     settings.setText(
         search.trials().stream()
@@ -103,6 +113,14 @@ final class BestTrialCard extends TitledCard {
     if (search.command() != null && !search.command().equals(command.getText())) {
       command.setText(search.command());
     }
+  }
+
+  private void resume() {
+    String runId = bestRunId;
+    context.run(
+        texts.get("search.resume"),
+        _ -> context.client().runs().find(runId),
+        run -> ResumeDialog.show(context, getScene().getWindow(), run));
   }
 
   private void copy() {

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.script;
 
+import javafx.scene.control.ButtonBar.ButtonData;
 import org.jspecify.annotations.Nullable;
 import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchRequest;
@@ -39,7 +40,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 /** Asks which arguments of a script to vary and what to optimise, and starts the search. */
 public final class ScriptSearchDialog {
-  private static final double WIDTH = 680;
+  private static final double DIRECTION_WIDTH = 200;
   private static final double ROW_HEIGHT = 38;
   private static final double VISIBLE_ROWS = 5.5;
   private static final String AUTOMATIC_LOSS = "auto/loss";
@@ -47,7 +48,7 @@ public final class ScriptSearchDialog {
   private final PageContext context;
   private final Translations texts;
   private final ScriptDraft draft;
-  private final Alert dialog;
+  private final TaskDialog dialog;
   private final GridPane grid = new GridPane(12, 6);
   private final Map<CheckBox, TextField> rows = new LinkedHashMap<>();
   private final TextField otherOption = new TextField();
@@ -57,42 +58,27 @@ public final class ScriptSearchDialog {
   private final TextField runs = new TextField();
   private final TextField epochs = new TextField();
   private final TextField minutes = new TextField();
-  private final Label progress = LabelFactory.optional("muted");
-  private final Label problem = LabelFactory.optional("danger-text");
+  private final Label problem = LabelFactory.optional("field-hint", "wrong");
 
-  private ScriptSearchDialog(PageContext context, ScriptDraft draft) {
+  private ScriptSearchDialog(PageContext context, @Nullable Window over, ScriptDraft draft) {
     this.context = context;
     this.texts = context.texts();
     this.draft = draft;
-    this.dialog =
-        ConfirmationDialogs.plainQuestion(
-            texts, texts.get("search.script.title"), "", texts.get("search.start"));
+    this.dialog = new TaskDialog(context, over, texts.get("search.script.title"));
   }
 
   public static void show(PageContext context, @Nullable Window over, ScriptDraft draft) {
     context.run(
         context.texts().get("search.script.title"),
         _ -> ScriptArguments.of(draft),
-        arguments -> new ScriptSearchDialog(context, draft).show(over, arguments));
+        arguments -> new ScriptSearchDialog(context, over, draft).show(arguments));
   }
 
-  private void show(@Nullable Window over, List<ScriptArgument> arguments) {
+  private void show(List<ScriptArgument> arguments) {
     Label command = LabelFactory.of(CommandWords.join(draft.command()), "mono");
     Label hint = LabelFactory.wrapped(texts.get("search.script.hint"), "muted");
-    VBox content =
-        new VBox(10, command, hint, arguments(arguments), goal(), limits(), progress, problem);
-    Nodes.fixWidth(content, WIDTH);
-    dialog.getDialogPane().setContent(content);
-    Node start = dialog.getDialogPane().lookupButton(dialog.getButtonTypes().getFirst());
-    start.addEventFilter(
-        ActionEvent.ACTION,
-        event -> {
-          event.consume();
-          start(start);
-        });
-    Stream.of(progress, problem)
-        .forEach(label -> label.textProperty().addListener(_ -> content.getScene().getWindow().sizeToScene()));
-    dialog.initOwner(over);
+    dialog.add(command, hint, arguments(arguments), goal(), limits(), problem);
+    dialog.button("search.start", ButtonData.OK_DONE, metric.getEditor().textProperty().isNotEmpty(), this::start);
     dialog.show();
   }
 
@@ -135,12 +121,12 @@ public final class ScriptSearchDialog {
         .textProperty()
         .addListener((_, _, name) ->
             direction.getSelectionModel().select(LoggedNames.lowerIsBetter(name) ? 1 : 0));
+    metric.setPromptText(texts.get("search.script.noMetric"));
     metric.setValue(LoggedNames.validationAccuracy(Set.copyOf(names)));
     FormField name = field("metric", metric);
     name.show(Optional.empty(), names.isEmpty() ? texts.get("search.script.mustLog") : "");
     FormField best = field("direction", direction);
-    best.setMinWidth(WIDTH / 3);
-    best.setMaxWidth(WIDTH / 3);
+    Nodes.fixWidth(best, DIRECTION_WIDTH);
     return new HBox(12, name, best);
   }
 
@@ -160,10 +146,10 @@ public final class ScriptSearchDialog {
     return field;
   }
 
-  private void start(Node button) {
+  private void start() {
     problem.setText("");
     try {
-      entered().ifPresent(search -> send(search, button));
+      entered().ifPresent(this::send);
     } catch (TrainyardException e) {
       problem.setText(FailureMessage.happened(texts, e.problem()));
     }
@@ -171,9 +157,8 @@ public final class ScriptSearchDialog {
 
   private Optional<ScriptSearchDraft> entered() {
     String name = metric.getEditor().getText().strip();
-    if (name.isEmpty()
-        || !Stream.of(runs, epochs, minutes).allMatch(it -> it.getText().strip().matches("([1-9]\\d{0,8})?"))) {
-      problem.setText(texts.get(name.isEmpty() ? "search.script.noMetric" : "search.script.noNumber"));
+    if (!Stream.of(runs, epochs, minutes).allMatch(it -> it.getText().strip().matches("([1-9]\\d{0,8})?"))) {
+      problem.setText(texts.get("search.script.noNumber"));
       return Optional.empty();
     }
     Map<String, String> varied = new LinkedHashMap<>();
@@ -193,31 +178,18 @@ public final class ScriptSearchDialog {
     return field.getText().isBlank() ? null : Integer.valueOf(field.getText().strip());
   }
 
-  private void send(ScriptSearchDraft search, Node button) {
+  private void send(ScriptSearchDraft search) {
     search.check();
-    button.setDisable(true);
-    RunningTask task =
-        context.start(
-            BackgroundTask.of(
-                    texts.get("search.start"),
-                    reporter -> {
-                      ScriptRequest sent =
-                          ScriptSender.request(context, search.template(), text -> reporter.report(-1, text));
-                      return context.client().searches().submit(search.request(sent));
-                    })
-                .onSuccess(this::open)
-                .onFailure(failure -> problem.setText(FailureMessage.of(texts, failure).happened())));
-    task.message().addListener((_, _, message) -> progress.setText(message));
-    task.onEnd(() -> {
-      button.setDisable(false);
-      progress.setText("");
-    });
-    dialog.setOnHidden(_ -> task.cancel());
+    dialog.submit(
+        progress -> {
+          ScriptRequest sent =
+              ScriptSender.request(context, search.template(), text -> progress.report(-1, text));
+          return context.client().searches().submit(search.request(sent));
+        },
+        this::open);
   }
 
   private void open(SearchView search) {
-    dialog.setOnHidden(null);
-    dialog.close();
     context.connection().refresh();
     context.navigation().openSearch(search.searchId());
   }
