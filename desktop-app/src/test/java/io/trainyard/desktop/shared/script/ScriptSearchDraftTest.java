@@ -30,6 +30,6 @@ class ScriptSearchDraftTest {
 
   @Test
   void refusesAnOptionWithoutValuesBeforeAnythingIsSent() {
-    assertThatThrownBy(draft("python a.py", "", "--lr")::check).hasMessageContaining("“lr” needs");
+    assertThatThrownBy(draft("python a.py", "", "--lr")::check).hasMessageContaining("\"lr\" needs");
   }
 }

@@ -102,7 +102,7 @@ class ScriptTrialsTest {
     decide(0);
 
     assertThat(view().state()).isEqualTo(SearchState.CANCELLED);
-    assertThat(view().reason()).contains("“f1”", "val/f1");
+    assertThat(view().reason()).contains("\"f1\"", "val/f1");
   }
 
   @Test
