@@ -84,7 +84,7 @@ public final class RunCommandExecutor {
       case RETRY -> callForEach(command, runs, (client, id) -> starter.retry(id));
       case RESUME_SCRIPT -> ResumeDialog.show(context, over, first);
       case RUN_AGAIN -> ScriptDialog.again(context, over, first);
-      case SEARCH -> ScriptDialog.again(context, over, first);
+      case SEARCH -> ScriptDialog.search(context, over, first);
       case STOP ->
           dialogs.confirm(
               over,

@@ -60,6 +60,7 @@ public final class ScriptDialog {
     dialog = new TaskDialog(context, over, title);
     dialog.add(commandField(), folderField(), dataField(), gpusField());
     BooleanBinding ready = model.ready().and(askedComputers);
+    dialog.button("script.form.search", ButtonData.OTHER, ready, () -> ifAllowed(this::search));
     dialog.button("script.form.run", ButtonData.OK_DONE, ready, () -> ifAllowed(this::run));
     findComputers();
   }
@@ -90,6 +91,21 @@ public final class ScriptDialog {
 
   public static void again(PageContext context, @Nullable Window over, RunView run) {
     new ScriptDialog(context, over, ScriptDraft.of(run)).dialog.show();
+  }
+
+  /** Without the run's files or a known option, the form asks for them first. */
+  public static void search(PageContext context, @Nullable Window over, RunView run) {
+    ScriptDraft draft = ScriptDraft.of(run);
+    if (draft.reusesFiles(context.snapshot().me()) && !ScriptArguments.of(draft).isEmpty()) {
+      ScriptSearchDialog.show(context, over, draft);
+    } else {
+      again(context, over, run);
+    }
+  }
+
+  private void search() {
+    dialog.close();
+    ScriptSearchDialog.show(context, over, model.draft());
   }
 
   private void run() {
