@@ -210,7 +210,22 @@ def test_a_list_of_runs_has_the_settings_of_the_script(cluster):
         "config.lr": 0.3,
         "config.netName": "vit",
     }
-    assert [file["name"] for file in row["script.files"]] == ["test.py"]
+
+
+def test_runs_are_sorted_and_filtered_by_any_metric_within_a_project(cluster):
+    for rate, values in {0.1: (0.5, 0.7), 0.2: (0.9, 0.6), 0.3: (0.1, 0.8)}.items():
+        with trainyard.init(config={"lr": rate}, project="sorted runs") as run:
+            for value in values:
+                run.log({"val/F1": value, "loss": 1 - value})
+
+    def rates(**query):
+        return list(cluster.runs(project="sorted runs", **query)["config.lr"])
+
+    assert rates(sort="val/F1") == rates(sort="loss") == [0.3, 0.1, 0.2]
+    assert rates(sort="best:val/F1", reverse=True, where="lr>=2e-1") == [0.3, 0.2]
+    best = cluster.runs(project="sorted runs", sort="best:loss").iloc[0]
+    assert (best["max.val/F1"], best["last.val/F1"]) == (0.9, 0.6)
+    assert best["min.loss"] == pytest.approx(0.1)
 
 
 def test_a_disk_that_stays_full_does_not_keep_the_script(cluster, tmp_path):

@@ -219,12 +219,27 @@ class Cluster:
         """Who you are in this cluster."""
         return person.caller(self._rest)
 
-    def runs(self, *, mine: bool = False, **filters: Any) -> pd.DataFrame:
-        """All runs, newest first. The filters are those of REST, such as `state` and `tag`.
+    def runs(
+        self,
+        *,
+        sort: str | None = None,
+        reverse: bool = False,
+        project: str | None = None,
+        where: str | Sequence[str] = (),
+        mine: bool = False,
+        **filters: Any,
+    ) -> pd.DataFrame:
+        """All runs, newest first, or sorted by a setting or metric, as in `sort="best:val/f1"`.
 
-        A script has the model "script", and its settings in columns such as `config.lr`.
+        `where` takes conditions such as `"lr<0.1"`. The other filters are those of REST, such as
+        `state` and `tag`. A script has the model "script", and its settings in columns such as
+        `config.lr`. Each metric has the columns `last.NAME`, `min.NAME` and `max.NAME`.
         """
-        return self._frame([self._complete(run) for run in self._all("runs", filters)], mine)
+        conditions = [where] if isinstance(where, str) else list(where)
+        asked = {"sort": sort, "reverse": reverse or None, "project": project, "where": conditions}
+        script = {"model": "script", "dataset": None, "hyperparameters": {}}
+        listed = self._all("runs", filters | asked)
+        return self._frame([run | script if "script" in run else run for run in listed], mine)
 
     def models(self, *, mine: bool = False) -> pd.DataFrame:
         return self._frame(self._all("models", {}), mine)
@@ -243,19 +258,9 @@ class Cluster:
         if any("submittedBy" in record for record in records):
             records = [r | {"submittedBy": r.get("submittedBy", "host")} for r in records]
         configs = [record.get("script", {}).pop("config", {}) for record in records]
-        return frames.of_records(records).join(frames.of_settings(configs).add_prefix("config."))
-
-    def _complete(self, run: Json) -> Json:
-        """In a list, a script lacks its settings and files. It shares the column `model`."""
-        if "script" not in run:
-            return run
-        try:
-            run = Run(self._rest, run["runId"]).details()
-        except TrainyardError as error:
-            # It was deleted after the list was made.
-            if error.code != "RUN_NOT_FOUND":
-                raise
-        return run | {"model": "script", "dataset": None, "hyperparameters": {}}
+        metrics = frames.of_metrics([record.pop("metrics", {}) for record in records])
+        settings = frames.of_settings(configs).add_prefix("config.")
+        return frames.of_records(records).join(settings).join(metrics)
 
     def _all(self, kind: str, filters: Json) -> list[Json]:
         records: list[Json] = []

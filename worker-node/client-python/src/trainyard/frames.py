@@ -111,6 +111,16 @@ def categories(frame: pd.DataFrame) -> list[str]:
     return [column_name(name) for name, kind in kinds if isinstance(kind, pd.CategoricalDtype)]
 
 
+def of_metrics(runs: list[Json]) -> pd.DataFrame:
+    """The columns `last.NAME`, `min.NAME` and `max.NAME`, with the names as they were logged."""
+    kinds = {"last": "last", "min": "lowest", "max": "highest"}
+    rows = [
+        {f"{kind}.{name}": float(it[kinds[kind]]) for name, it in run.items() for kind in kinds}
+        for run in runs
+    ]
+    return pd.DataFrame(rows, index=range(len(runs)))
+
+
 def of_records(records: list[Json]) -> pd.DataFrame:
     """Nested fields become columns such as `result.estimate.value`, and times become dates."""
     frame = pd.json_normalize(records)

@@ -23,12 +23,12 @@ trainings = 0
 """The number of models that this process has begun to train."""
 
 
-def begin(source: str, labels: Json) -> ScriptRun | None:
+def begin(source: str, labels: Json, project: str | None = None) -> ScriptRun | None:
     """Joins the current training, or begins the next one. None in all ranks but the first."""
     if not origin.reports():
         return None
     run = ScriptRun()
-    relay = Relay(source, labels, messages)
+    relay = Relay(source, labels, messages, project)
     run._begin(relay, patience=2)
     if earlier := _latest.get(source):
         # An error at the end of the script belongs to its last training.

@@ -79,7 +79,8 @@ def _init(init: Any, *arguments: Any, **options: Any) -> Any:
     theirs = init(*arguments, **options)
     try:
         if id(theirs) not in _copies and not theirs.disabled:
-            _begin(theirs, options.get("name") or os.environ.get("WANDB_NAME"))
+            name = options.get("name") or os.environ.get("WANDB_NAME")
+            _begin(theirs, name, options.get("project") or os.environ.get("WANDB_PROJECT"))
     except Exception as error:
         runs.failed("wandb", error)
     return theirs
@@ -104,8 +105,8 @@ def _has_account(given: Any) -> bool:
         return True
 
 
-def _begin(theirs: Any, name: str | None) -> None:
-    if run := runs.begin("wandb", {"name": name, "tags": list(theirs.tags or ())}):
+def _begin(theirs: Any, name: str | None, project: str | None) -> None:
+    if run := runs.begin("wandb", {"name": name, "tags": list(theirs.tags or ())}, project):
         _copies[id(theirs)] = _Copy(run, theirs.step)
         _configured(theirs)
 

@@ -15,6 +15,7 @@ from . import values
 from .values import Json
 
 _COMMAND_LENGTH = 7000
+_PROJECT_LENGTH = 80
 _GIT_SECONDS = 2
 _GIT_STATUS = ["git", "--no-optional-locks", "status", "--porcelain=v2", "--branch", "-uno"]
 
@@ -46,22 +47,33 @@ def command() -> list[str]:
     return values.text(words, _COMMAND_LENGTH).split("\0")
 
 
-def script() -> Json:
+def script(project: str | None) -> Json:
     return {
         "command": command(),
         "computer": "".join(filter(str.isprintable, socket.gethostname())).strip() or None,
         "commit": _commit(),
+        "project": project or project_name(Path(_folder() or ".").resolve().name),
     }
+
+
+def project_name(given: Any) -> str | None:
+    """A name that the master accepts, so that a long one does not cost the run."""
+    printable = "".join(filter(str.isprintable, "" if given is None else str(given))).strip()
+    # The master counts UTF-16 units.
+    return printable.encode("utf-16-le")[: 2 * _PROJECT_LENGTH].decode("utf-16-le", "ignore") or None
+
+
+def _folder() -> Path | None:
+    file = getattr(sys.modules.get("__main__"), "__file__", None)
+    return Path(file).parent if file and os.path.isfile(file) else None
 
 
 def _commit() -> str | None:
     """That of the script's folder; None without git or a repository."""
-    file = getattr(sys.modules.get("__main__"), "__file__", None)
-    folder = Path(file).parent if file and os.path.isfile(file) else None
     try:
         status = subprocess.run(
             _GIT_STATUS,
-            cwd=folder,
+            cwd=_folder(),
             stdin=subprocess.DEVNULL,
             capture_output=True,
             timeout=_GIT_SECONDS,

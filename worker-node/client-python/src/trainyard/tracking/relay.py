@@ -31,12 +31,12 @@ class Relay:
 
     cancelled = False
 
-    def __init__(self, source: str, labels: Json, messages: Messages) -> None:
+    def __init__(self, source: str, labels: Json, messages: Messages, project: str | None = None) -> None:
         self._url = urlsplit(address())
         self._messages = messages
         self._sequence = 0
         route = "scripts?" + urlencode({"source": source, "process": origin.process()})
-        request = {"script": {"command": origin.command()}}
+        request = {"script": {"command": origin.command(), "project": origin.project_name(project)}}
         try:
             run = self._send("POST", route, json.dumps(request | labels))
         except RefusedError as error:

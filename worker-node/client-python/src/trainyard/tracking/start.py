@@ -21,15 +21,17 @@ def init(
     config: Any = None,
     tags: Iterable[str] = (),
     *,
+    project: str | None = None,
     address: str | None = None,
     token: str | None = None,
     patience: float = 10,
 ) -> ScriptRun:
     """Begins a run for this script, without waiting for the cluster.
 
-    `config` is a dict, a dataclass, or an object such as the result of argparse. `address` and
-    `token` are those of `connect`. At the end, the script waits until all is sent, or until the
-    cluster has been away for `patience` seconds. Never raises.
+    `config` is a dict, a dataclass, or an object such as the result of argparse. `project` is by
+    default the name of the script's folder. `address` and `token` are those of `connect`. At the
+    end, the script waits until all is sent, or until the cluster has been away for `patience`
+    seconds. Never raises.
     """
     run = ScriptRun()
     if not origin.reports():
@@ -41,9 +43,9 @@ def init(
             "tags": [values.text(tag, 1000) for tag in words if tag is not None],
         }
         if relay.address():
-            run._begin(relay.Relay("init", labels, run._messages), float(patience))
+            run._begin(relay.Relay("init", labels, run._messages, project), float(patience))
         else:
-            request = {"script": origin.script()} | labels
+            request = {"script": origin.script(origin.project_name(project))} | labels
             run._begin(_delivery(request, address, token, run._messages), float(patience))
             run._keep_output()
         endings.catch_termination()

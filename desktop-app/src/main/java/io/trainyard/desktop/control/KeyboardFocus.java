@@ -3,6 +3,9 @@ package io.trainyard.desktop.control;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.TextArea;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 
 /** Moves and finds the keyboard focus. */
 public final class KeyboardFocus {
@@ -34,5 +37,28 @@ public final class KeyboardFocus {
       focused = focused.getParent();
     }
     return focused != null;
+  }
+
+  /**
+   * Makes Tab move the focus. A text area keeps that key for itself, and passes it on with Ctrl.
+   */
+  public static void leaveOnTab(TextArea box) {
+    box.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        event -> {
+          if (event.getCode() == KeyCode.TAB && !event.isControlDown()) {
+            event.consume();
+            box.fireEvent(
+                new KeyEvent(
+                    KeyEvent.KEY_PRESSED,
+                    "",
+                    "",
+                    KeyCode.TAB,
+                    event.isShiftDown(),
+                    true,
+                    false,
+                    false));
+          }
+        });
   }
 }

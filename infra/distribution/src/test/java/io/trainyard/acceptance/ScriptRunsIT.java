@@ -47,9 +47,12 @@ class ScriptRunsIT {
     var request = new ScriptRequest(command, "given", List.of("mine"));
     String first = client.scripts().begin(request, UUID.randomUUID().toString()).runId();
 
-    String second = client.scripts().training(first, new ScriptTraining(2, null, null)).runId();
-    RunView named = client.scripts().training(first, new ScriptTraining(2, "fold", List.of("k=1")));
-    RunView own = client.scripts().training(first, new ScriptTraining(1, "ignored", List.of("a")));
+    String second =
+        client.scripts().training(first, new ScriptTraining(2, null, null, null)).runId();
+    RunView named =
+        client.scripts().training(first, new ScriptTraining(2, "fold", List.of("k=1"), null));
+    RunView own =
+        client.scripts().training(first, new ScriptTraining(1, "ignored", List.of("a"), null));
 
     assertThat(List.of(own, named))
         .extracting(RunView::runId, RunView::name, RunView::tags)

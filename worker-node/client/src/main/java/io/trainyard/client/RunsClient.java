@@ -88,6 +88,7 @@ public final class RunsClient {
   }
 
   public RunList list(RunQuery query) {
+    RunQuery.Fields fields = query.fields();
     Call call =
         Call.of(Route.RUNS)
             .query("state", query.state())
@@ -95,7 +96,10 @@ public final class RunsClient {
             .query("tag", query.tag())
             .query("q", query.text())
             .query("archived", lowerCase(query.archived()))
-            .query("sort", lowerCase(query.sort()))
+            .query("sort", fields.sort() == null ? lowerCase(query.sort()) : fields.sort())
+            .query("reverse", fields.reverse() ? "true" : null)
+            .query("project", fields.project())
+            .query("where", fields.where())
             .query("limit", query.limit())
             .query("offset", query.offset())
             .query("trials", query.trials())

@@ -13,6 +13,8 @@ import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.health.HealthChecks;
+import io.trainyard.node.history.DatasetNameCache;
+import io.trainyard.node.history.RunFieldSearch;
 import io.trainyard.node.history.TelemetryArchiver;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
@@ -159,7 +161,8 @@ final class MasterNode {
             history,
             models,
             new NetworkFinder(datasets, shared.blobs()::copyTo),
-            scripts);
+            scripts,
+            new RunFieldSearch(series, new DatasetNameCache(datasets, shared.clock())));
     HealthProbe health =
         shared.health(
             config,

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.dataset.YesNoWords;
 import io.trainyard.desktop.control.ErrorMark;
+import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -17,8 +18,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.PrefixSelectionComboBox;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ final class RowField {
     box.setPrefColumnCount(0);
     box.setAccessibleText(name);
     box.textProperty().addListener((o, before, now) -> onChange.run());
-    box.addEventFilter(KeyEvent.KEY_PRESSED, event -> leaveOnTab(box, event));
+    KeyboardFocus.leaveOnTab(box);
     box.focusedProperty().addListener((o, before, now) -> selectExample(box));
     this.control = box;
   }
@@ -67,16 +66,6 @@ final class RowField {
   private void selectExample(TextArea box) {
     if (box.isFocused() && box.getText().equals(example)) {
       box.selectAll();
-    }
-  }
-
-  /** A text area keeps the Tab key for itself, and passes the focus on only with Ctrl. */
-  private static void leaveOnTab(TextArea box, KeyEvent event) {
-    if (event.getCode() == KeyCode.TAB && !event.isControlDown()) {
-      event.consume();
-      box.fireEvent(
-          new KeyEvent(
-              KeyEvent.KEY_PRESSED, "", "", KeyCode.TAB, event.isShiftDown(), true, false, false));
     }
   }
 

@@ -1,9 +1,12 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.desktop.shared.runs.RunEntry;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableColumn.SortType;
 
 /** A column of the runs table that can be sorted. */
 final class RunColumn extends TableColumn<RunRow, RunEntry> {
@@ -20,6 +23,12 @@ final class RunColumn extends TableColumn<RunRow, RunEntry> {
    */
   Comparator<RunRow> order() {
     Comparator<RunRow> rising = (a, b) -> a.sortValue(sortValue).compareTo(b.sortValue(sortValue));
-    return getSortType() == SortType.DESCENDING ? rising.reversed() : rising;
+    return Comparator.comparing((RunRow row) -> row.sortValue(sortValue).isMissing())
+        .thenComparing(getSortType() == SortType.DESCENDING ? rising.reversed() : rising);
+  }
+
+  /** Returns empty for a column that cannot be filtered by, such as the sparkline of the loss. */
+  static Optional<RunField> fieldOf(TableColumn<RunRow, ?> column) {
+    return Optional.ofNullable((RunField) column.getUserData());
   }
 }

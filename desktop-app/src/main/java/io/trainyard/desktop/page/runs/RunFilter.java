@@ -1,14 +1,20 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.desktop.shared.choice.ModelOption;
+import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param scripts true shows only scripts, in place of a model; null in the settings of 0.6.0
  * @param text part of a name, file, id, tag or note, ignoring case
  * @param archived true shows archived runs only, false all others
+ * @param where what the user has typed as a condition, by the id of the field
  */
 record RunFilter(
     @Nullable DisplayedState state,
@@ -25,15 +32,43 @@ record RunFilter(
     @Nullable String dataset,
     @Nullable String tag,
     String text,
-    boolean archived) {
-  static final RunFilter ALL = new RunFilter(null, null, null, null, null, "", false);
+    boolean archived,
+    @Nullable String project,
+    Map<String, String> where) {
+  static final RunFilter ALL =
+      new RunFilter(null, null, null, null, null, "", false, null, Map.of());
+
+  RunFilter {
+    where = where == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(where));
+  }
+
+  RunFilter withProject(@Nullable String other) {
+    return new RunFilter(state, model, scripts, dataset, tag, text, archived, other, where);
+  }
+
+  /** Null removes the condition on this field. */
+  RunFilter withCondition(String fieldId, @Nullable String condition) {
+    Map<String, String> all = new LinkedHashMap<>(where);
+    all.compute(fieldId, (id, before) -> condition);
+    return new RunFilter(state, model, scripts, dataset, tag, text, archived, project, all);
+  }
+
+  /** Reads the conditions once for all runs. A text that is no condition yet selects them all. */
+  Predicate<RunView> conditions(FieldTexts names) {
+    return where.entrySet().stream()
+        .flatMap(
+            entry -> names.condition(RunField.parse(entry.getKey()), entry.getValue()).stream())
+        .<Predicate<RunView>>map(
+            condition -> run -> condition.accepts(names.value(condition.field(), run)))
+        .reduce(run -> true, Predicate::and);
+  }
 
   RunFilter withState(@Nullable DisplayedState other) {
-    return new RunFilter(other, model, scripts, dataset, tag, text, archived);
+    return new RunFilter(other, model, scripts, dataset, tag, text, archived, project, where);
   }
 
   RunFilter withModel(@Nullable ModelOption other) {
-    return new RunFilter(state, other, null, dataset, tag, text, archived);
+    return new RunFilter(state, other, null, dataset, tag, text, archived, project, where);
   }
 
   boolean onlyScripts() {
@@ -41,25 +76,26 @@ record RunFilter(
   }
 
   RunFilter withScripts() {
-    return new RunFilter(state, null, true, dataset, tag, text, archived);
+    return new RunFilter(state, null, true, dataset, tag, text, archived, project, where);
   }
 
   RunFilter withDataset(@Nullable String other) {
-    return new RunFilter(state, model, scripts, other, tag, text, archived);
+    return new RunFilter(state, model, scripts, other, tag, text, archived, project, where);
   }
 
   RunFilter withTag(@Nullable String other) {
-    return new RunFilter(state, model, scripts, dataset, other, text, archived);
+    return new RunFilter(state, model, scripts, dataset, other, text, archived, project, where);
   }
 
   RunFilter withText(String other) {
-    return new RunFilter(state, model, scripts, dataset, tag, other, archived);
+    return new RunFilter(state, model, scripts, dataset, tag, other, archived, project, where);
   }
 
   RunFilter withArchived(boolean other) {
-    return new RunFilter(state, model, scripts, dataset, tag, text, other);
+    return new RunFilter(state, model, scripts, dataset, tag, text, other, project, where);
   }
 
+  /** Leaves out the {@link #conditions}. */
   boolean matches(RunView run, DatasetNames datasets) {
     return (state == null || DisplayedState.of(run) == state)
         && (model == null
@@ -68,6 +104,7 @@ record RunFilter(
         && (!onlyScripts() || run.script() != null)
         && (dataset == null || datasets.of(run).equals(dataset))
         && (tag == null || run.tags().contains(tag))
+        && (project == null || project.equals(run.project()))
         && run.archived() == archived
         && (text.isBlank() || containsText(run, text.strip().toLowerCase(Locale.ROOT)));
   }

@@ -1,14 +1,20 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.shared.choice.ModelOption;
+import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,7 +26,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
 import org.jspecify.annotations.Nullable;
 
-/** Filters the runs table by text, state, model, dataset, tag and archive. Wraps its chips. */
+/** Filters the runs table by text, project, state, model, dataset, tag, archive and any column. */
 final class RunFilterBar extends FlowPane {
   private final Translations texts;
   private final RunTexts runTexts;
@@ -31,13 +37,16 @@ final class RunFilterBar extends FlowPane {
   private final MenuButton dataset;
   private final MenuButton tag;
   private final MenuButton archived;
+  private final MenuButton project;
+  private final FieldTexts names;
+  private final Map<String, ConditionChip> conditions = new HashMap<>();
   private RunFilter filter = RunFilter.ALL;
 
   /** The snapshot has the datasets and tags to choose from. */
-  RunFilterBar(
-      Translations texts, Supplier<ClusterSnapshot> snapshot, Consumer<RunFilter> onChange) {
+  RunFilterBar(FieldTexts names, Supplier<ClusterSnapshot> snapshot, Consumer<RunFilter> onChange) {
     super(6, 6);
-    this.texts = texts;
+    this.names = names;
+    this.texts = names.texts();
     this.runTexts = new RunTexts(texts);
     this.onChange = onChange;
     state =
@@ -64,6 +73,16 @@ final class RunFilterBar extends FlowPane {
                 name -> name,
                 v -> filter.withTag(v)));
     archived = chip(this::archivedItems);
+    project =
+        chip(() ->
+            items(
+                snapshot.get().runs().stream()
+                    .flatMap(run -> Stream.ofNullable(run.project()))
+                    .distinct()
+                    .sorted(),
+                name -> name,
+                v -> filter.withProject(v)));
+    project.setId("runs-project");
     text.setPromptText(texts.get("runs.filterText"));
     text.setAccessibleText(texts.get("runs.filterText"));
     text.setPrefWidth(130);
@@ -81,6 +100,36 @@ final class RunFilterBar extends FlowPane {
     return filter;
   }
 
+  /** The page shows this chip apart from the others, and always. */
+  MenuButton projectChip() {
+    return project;
+  }
+
+  /** Lets the user type a condition on this field. */
+  void addCondition(RunField field) {
+    set(filter.withCondition(field.id(), filter.where().getOrDefault(field.id(), "")));
+    Objects.requireNonNull(conditions.get(field.id())).focusInput();
+  }
+
+  private void updateConditions() {
+    for (String id : Set.copyOf(conditions.keySet())) {
+      if (!filter.where().containsKey(id)) {
+        getChildren().remove(conditions.remove(id));
+      }
+    }
+    filter
+        .where()
+        .forEach((id, typed) -> conditions.computeIfAbsent(id, any -> conditionChip(id, typed)));
+  }
+
+  private ConditionChip conditionChip(String id, String typed) {
+    ConditionChip chip =
+        new ConditionChip(
+            names, RunField.parse(id), typed, now -> set(filter.withCondition(id, now)));
+    getChildren().add(chip);
+    return chip;
+  }
+
   void show(RunFilter other) {
     text.setText(other.text());
     set(other);
@@ -89,12 +138,14 @@ final class RunFilterBar extends FlowPane {
   private void set(RunFilter other) {
     filter = other;
     updateLabels();
+    updateConditions();
     onChange.accept(other);
   }
 
   static MenuButton chip(Supplier<List<MenuItem>> items) {
     MenuButton chip = new MenuButton();
     chip.getStyleClass().add("chip");
+    chip.setMnemonicParsing(false);
     Buttons.fillOnShowing(chip, items);
     chip.setMinWidth(MenuButton.USE_PREF_SIZE);
     return chip;
@@ -134,6 +185,7 @@ final class RunFilterBar extends FlowPane {
     String scripts = filter.onlyScripts() ? texts.get("script.kind") : null;
     chip(model, "runs.chip.model", kind == null ? scripts : kind.title(texts), any);
     chip(dataset, "runs.chip.dataset", filter.dataset(), any);
+    chip(project, "runs.chip.project", filter.project(), any);
     chip(tag, "runs.chip.tag", filter.tag(), any);
     archived.setText(texts.get(filter.archived() ? "runs.away" : "runs.current"));
     Nodes.mark(archived, "on", filter.archived());

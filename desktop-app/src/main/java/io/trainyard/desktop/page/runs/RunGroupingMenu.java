@@ -1,35 +1,34 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.shared.runs.RunGrouping;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
 /** Chooses which runs share a row of the table. */
 final class RunGroupingMenu {
   private final Translations texts;
-  private final RunSettings settings;
-  private final Supplier<List<RunView>> runs;
+  private final FieldTexts names;
+  private final Supplier<List<RunField>> fields;
   private final Consumer<RunGrouping> onChange;
   private final MenuButton node;
   private RunGrouping chosen = new RunGrouping.BySearch();
 
   /** At first, the trials of a search share a row. */
   RunGroupingMenu(
-      Translations texts,
-      RunSettings settings,
-      Supplier<List<RunView>> runs,
-      Consumer<RunGrouping> onChange) {
-    this.texts = texts;
-    this.settings = settings;
-    this.runs = runs;
+      FieldTexts names, Supplier<List<RunField>> fields, Consumer<RunGrouping> onChange) {
+    this.texts = names.texts();
+    this.names = names;
+    this.fields = fields;
     this.onChange = onChange;
     this.node = RunFilterBar.chip(this::items);
     node.setId("runs-grouping");
@@ -44,16 +43,13 @@ final class RunGroupingMenu {
     return chosen;
   }
 
-  /** Chooses the grouping with this id; the usual one if there is none. */
+  /** Chooses the grouping with this id, which can be that of a field. */
   void choose(String id) {
-    RunGrouping none = new RunGrouping.None();
     choose(
-        id.equals(none.id())
-            ? none
-            : settings
-                .find(id)
-                .<RunGrouping>map(RunGrouping.BySetting::new)
-                .orElseGet(RunGrouping.BySearch::new));
+        Stream.<RunGrouping>of(new RunGrouping.None(), new RunGrouping.BySearch())
+            .filter(grouping -> grouping.id().equals(id))
+            .findAny()
+            .orElseGet(() -> new RunGrouping.ByField(RunField.parse(id), names)));
   }
 
   private void choose(RunGrouping next) {
@@ -68,8 +64,8 @@ final class RunGroupingMenu {
   }
 
   private String name(RunGrouping grouping) {
-    if (grouping instanceof RunGrouping.BySetting by) {
-      return by.setting().label();
+    if (grouping instanceof RunGrouping.ByField by) {
+      return names.label(by.field());
     }
     return texts.get(
         grouping instanceof RunGrouping.None ? "runs.groupBy.none" : "runs.groupBy.search");
@@ -78,7 +74,7 @@ final class RunGroupingMenu {
   private List<MenuItem> items() {
     List<RunGrouping> offered =
         new ArrayList<>(List.of(new RunGrouping.BySearch(), new RunGrouping.None()));
-    settings.differing(runs.get()).stream().map(RunGrouping.BySetting::new).forEach(offered::add);
+    fields.get().forEach(field -> offered.add(new RunGrouping.ByField(field, names)));
     return offered.stream()
         .map(grouping -> Buttons.menuItem(name(grouping), () -> choose(grouping)))
         .toList();

@@ -4,6 +4,7 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.shared.runs.RunGrouping;
 import java.util.Collection;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyIntegerProperty;
@@ -42,6 +44,7 @@ final class RunRows {
   private List<RunView> matching = List.of();
   private Map<String, SearchView> searches = Map.of();
   private RunFilter filter = RunFilter.ALL;
+  private Predicate<RunView> conditions = run -> true;
   private RunGrouping grouping = new RunGrouping.BySearch();
 
   RunRows(Supplier<DatasetNames> datasets) {
@@ -77,8 +80,9 @@ final class RunRows {
     return shared;
   }
 
-  void filter(RunFilter next) {
+  void filter(RunFilter next, FieldTexts names) {
     filter = next;
+    conditions = next.conditions(names);
     update();
   }
 
@@ -115,7 +119,7 @@ final class RunRows {
 
   private void update() {
     DatasetNames names = datasets.get();
-    matching = runs.stream().filter(run -> filter.matches(run, names)).toList();
+    matching = runs.stream().filter(run -> filter.matches(run, names)).filter(conditions).toList();
     Set<RunRow> wanted = new LinkedHashSet<>(2 * matching.size());
     SharedItems ranked = SharedItems.of(matching);
     boolean changed = !names.equals(sortedWithNames) || !ranked.equals(shared);

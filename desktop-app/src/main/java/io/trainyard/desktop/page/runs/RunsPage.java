@@ -2,6 +2,8 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.internal.runs.RunField;
+import io.trainyard.contract.internal.runs.RunField.Fact;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -16,6 +18,7 @@ import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.shared.model.ModelApi;
+import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.shared.runs.RunGroup;
 import io.trainyard.desktop.shared.runs.RunGrouping;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.value.ChangeListener;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
@@ -65,7 +69,8 @@ public final class RunsPage extends Page {
   private final RunCommandExecutor commands;
   private final RunCommandMenu menu;
   private final MenuButton actions = new MenuButton();
-  private final MenuButton columns = new MenuButton();
+  private final FieldTexts names;
+  private final FieldColumns columns;
   private final DisabledReason compare;
   private final Label checkedCount = LabelFactory.muted("");
   private final Button uncheckButton;
@@ -93,19 +98,17 @@ public final class RunsPage extends Page {
 
     RunCurves curves =
         new RunCurves(metrics, RunCurves.ofScripts(context), context.tasks(), context.clock());
-    this.table =
-        new RunsTable(
-            texts.get("models.title"),
-            rows,
-            new RunsTableColumns(context, rows, curves, charted).all(labels));
-    this.tablePreferences = new RunsTablePreferences(context.preferences(), table);
-    RunSettings settings = new RunSettings(texts, () -> context.snapshot().datasets());
+    this.names = FieldTexts.of(context);
+    RunsTableColumns all = new RunsTableColumns(context, rows, curves, charted);
+    this.table = new RunsTable(texts.get("models.title"), rows, all.all(labels));
+    this.columns = new FieldColumns(table, all::of);
+    this.tablePreferences = new RunsTablePreferences(context.preferences(), table, columns);
     this.content =
-        new TableWithCharts(context, table, rows, settings, curves, charted, this::saveView);
+        new TableWithCharts(context, table, rows, columns, curves, charted, this::saveView);
     this.commands = new RunCommandExecutor(context);
     this.menu = new RunCommandMenu(texts, commands, this::open, () -> node.getScene().getWindow());
-    this.filters = new RunFilterBar(texts, context::snapshot, this::filter);
-    this.grouping = new RunGroupingMenu(texts, settings, rows::runs, this::group);
+    this.filters = new RunFilterBar(names, context::snapshot, this::filter);
+    this.grouping = new RunGroupingMenu(names, this::groupableFields, this::group);
     this.noRunsPanel =
         new EmptyStatePanel(Material2MZ.NOTES, texts.get("runs.none"), texts.get("runs.noneHint"));
     this.noMatchPanel = noMatchPanel();
@@ -133,22 +136,35 @@ public final class RunsPage extends Page {
         context.preferences().view(VIEW, SavedView.class, new SavedView("search", false));
     grouping.choose(saved.groupedBy());
     content.show(saved.charts());
-    tools.setSelected(saved.charts() || !filters.filter().equals(RunFilter.ALL));
+    tools.setSelected(saved.charts() || !filters.filter().withProject(null).equals(RunFilter.ALL));
   }
 
   private void build() {
     actions.setText(texts.get("runs.actions"));
     actions.setId("runs-actions");
-    columns.setText(texts.get("runs.columns"));
-    columns.getItems().setAll(table.columnItems(this::savePreferences));
-    List.of(actions, columns).forEach(button -> button.setMinWidth(MenuButton.USE_PREF_SIZE));
+    actions.setMinWidth(MenuButton.USE_PREF_SIZE);
+    ColumnCommands byColumn =
+        new ColumnCommands(
+            names, table, columns, filters, grouping, content, tools, this::savePreferences);
+    table.enableHeadings(byColumn::items);
+    Button chooser = new ColumnChooser(texts, () -> byColumn.choices(rows.matching())).button();
     Nodes.collapseIfHidden(uncheckButton);
 
-    filters.getChildren().addAll(grouping.node(), content.button(), columns);
+    filters.getChildren().addAll(byColumn.filterMenu(), grouping.node(), content.button());
     Nodes.showWhile(filters, tools.selectedProperty());
     VBox bars =
         new VBox(
-            8, LabelFactory.line(8, actions, compare, LabelFactory.spacer(), mine, tools), filters);
+            8,
+            LabelFactory.line(
+                8,
+                filters.projectChip(),
+                actions,
+                compare,
+                LabelFactory.spacer(),
+                mine,
+                chooser,
+                tools),
+            filters);
     bars.getStyleClass().add("runs-bar");
     VBox.setVgrow(content, Priority.ALWAYS);
     node.getStyleClass().add("page");
@@ -246,9 +262,14 @@ public final class RunsPage extends Page {
   }
 
   private void filter(RunFilter filter) {
-    rows.filter(filter);
+    rows.filter(filter, names);
     rowsChanged();
     savePreferences();
+  }
+
+  private List<RunField> groupableFields() {
+    List<RunField> facts = List.of(Fact.PROJECT, Fact.MODEL, Fact.DATASET);
+    return Stream.concat(facts.stream(), RunField.differing(rows.matching()).stream()).toList();
   }
 
   private void group(RunGrouping next) {
@@ -258,6 +279,7 @@ public final class RunsPage extends Page {
   }
 
   private void rowsChanged() {
+    columns.update(rows.matching(), List.of());
     int all = rows.runs().size();
     int matching = rows.matching().size();
     // No number is shown while the runs are not known yet.

@@ -1,14 +1,16 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.desktop.control.TableColumns;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.collections.ListChangeListener;
-import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SelectionMode;
@@ -23,7 +25,7 @@ final class RunsTable extends TableView<RunRow> {
 
   /** The ids of the columns that are hidden if the table is too narrow, in this order. */
   private static final List<String> DISPENSABLE =
-      List.of("rate", "lossCurve", "took", "model", "progress", "labels", "submitted");
+      List.of("lossCurve", "took", "model", "progress", "labels", "submitted", "project");
 
   private static final double SCROLL_BAR = 16;
 
@@ -32,12 +34,18 @@ final class RunsTable extends TableView<RunRow> {
 
   private final Set<String> wanted = new HashSet<>();
 
+  private List<String> dispensable = DISPENSABLE;
+  private boolean fitting;
+  private Function<TableColumn<RunRow, ?>, List<MenuItem>> headingMenu = column -> List.of();
+
   RunsTable(String title, RunRows rows, List<TableColumn<RunRow, ?>> columns) {
+    getColumns()
+        .addListener(
+            (ListChangeListener<TableColumn<RunRow, ?>>)
+                change -> getColumns().forEach(this::giveMenu));
     getColumns().setAll(columns);
     widthProperty().addListener((o, before, now) -> fit());
-    columns.stream()
-        .filter(column -> !DISPENSABLE.contains(column.getId()))
-        .forEach(column -> column.visibleProperty().addListener((o, before, now) -> fit()));
+    columns.forEach(column -> column.visibleProperty().addListener((o, before, now) -> fit()));
     setId("runs-table");
     setFixedCellSize(ROW_HEIGHT);
     getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
@@ -56,6 +64,29 @@ final class RunsTable extends TableView<RunRow> {
         .filter(column -> column.getId().equals(id))
         .findAny()
         .orElseThrow();
+  }
+
+  Optional<TableColumn<RunRow, ?>> columnOf(RunField field) {
+    return getColumns().stream().filter(column -> field.equals(column.getUserData())).findAny();
+  }
+
+  /** Sets what the context menu of each heading offers. */
+  void enableHeadings(Function<TableColumn<RunRow, ?>, List<MenuItem>> menu) {
+    headingMenu = menu;
+  }
+
+  private void giveMenu(TableColumn<RunRow, ?> column) {
+    if (column.getContextMenu() == null && !column.getText().isEmpty()) {
+      ContextMenu menu = new ContextMenu(new MenuItem(""));
+      menu.setOnShowing(event -> menu.getItems().setAll(headingMenu.apply(column)));
+      column.setContextMenu(menu);
+    }
+  }
+
+  /** Names further columns that are hidden if the table is too narrow, before the usual ones. */
+  void hideFirst(List<String> ids) {
+    dispensable = Stream.concat(ids.stream(), DISPENSABLE.stream()).distinct().toList();
+    fit();
   }
 
   private RunRowOrder order() {
@@ -83,13 +114,18 @@ final class RunsTable extends TableView<RunRow> {
 
   /** Hides the least important columns that do not fit, unless the user has asked for them. */
   private void fit() {
-    if (getWidth() == 0) {
+    if (getWidth() == 0 || fitting) {
       return;
     }
+    fitting = true;
     List<TableColumn<RunRow, ?>> shown =
         getColumns().stream().filter(column -> !isHidden(column)).toList();
     double excess = shown.stream().mapToDouble(RunsTable::width).sum() + SCROLL_BAR - getWidth();
-    for (String id : DISPENSABLE) {
+    shown.stream()
+        .filter(column -> !dispensable.contains(column.getId()))
+        .forEach(column -> column.setVisible(true));
+    automatic.retainAll(dispensable);
+    for (String id : dispensable) {
       for (TableColumn<RunRow, ?> column : shown) {
         if (column.getId().equals(id) && !wanted.contains(id)) {
           automatic.add(id);
@@ -98,6 +134,7 @@ final class RunsTable extends TableView<RunRow> {
         }
       }
     }
+    fitting = false;
   }
 
   private static double width(TableColumn<RunRow, ?> column) {
@@ -133,23 +170,12 @@ final class RunsTable extends TableView<RunRow> {
     return row;
   }
 
-  /** An item for each column with a title, which shows or hides it. */
-  List<MenuItem> columnItems(Runnable onChange) {
-    return getColumns().stream()
-        .filter(column -> !column.getText().isEmpty())
-        .filter(column -> !column.getId().equals(RunsTableColumns.OWNER))
-        .map(column -> {
-          CheckMenuItem item = new CheckMenuItem(column.getText());
-          item.selectedProperty().bindBidirectional(column.visibleProperty());
-          item.setOnAction(event -> {
-            automatic.remove(column.getId());
-            wanted.add(column.getId());
-            fit();
-            onChange.run();
-          });
-          return (MenuItem) item;
-        })
-        .toList();
+  /** Shows or hides a column for good, whatever the runs and the width are. */
+  void decide(TableColumn<RunRow, ?> column, boolean visible) {
+    automatic.remove(column.getId());
+    wanted.add(column.getId());
+    column.setVisible(visible);
+    fit();
   }
 
   /** Runs the action whenever the user has chosen another order. */

@@ -1,9 +1,8 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.internal.runs.RunField;
+import io.trainyard.contract.internal.runs.RunField.Fact;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.SearchView;
@@ -11,11 +10,13 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.TableColumns;
+import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.shared.runs.RunEntryTexts;
 import io.trainyard.desktop.shared.runs.RunGroup;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.scene.control.CheckBox;
@@ -89,18 +89,17 @@ final class RunsTableColumns {
             100,
             run -> String.join(", ", labels.getOrDefault(run.runId(), List.of())),
             ""));
-    columns.add(hidden(optional("loss", 82, RunsTableColumns::testLoss, formats::loss)));
-    columns.add(
-        setting("rate", 106, Hyperparameters::learningRate, rate -> formats.shortest(rate)));
-    columns.add(hidden(setting("batch", 66, Hyperparameters::batchSize, String::valueOf)));
-    columns.add(hidden(setting("epochs", 72, Hyperparameters::epochs, String::valueOf)));
-    columns.add(hidden(setting("seed", 80, Hyperparameters::seed, String::valueOf)));
     columns.add(hidden(common("worker", 84, run -> orDash(run.worker()), "")));
     columns.add(hidden(common("tags", 120, run -> String.join(", ", run.tags()), "muted")));
     columns.add(hidden(common("notes", 180, run -> orDash(run.notes()), "muted")));
     columns.add(hidden(text("why", 220, this::reason, "muted")));
     columns.add(
-        hidden(optional("priority", 76, run -> Optional.of(run.priority()), String::valueOf)));
+        hidden(
+            number(
+                "priority",
+                76,
+                entry -> entry.run().priority(),
+                entry -> String.valueOf(entry.run().priority()))));
     columns.add(
         number(
             "submitted",
@@ -108,7 +107,32 @@ final class RunsTableColumns {
             entry -> entry.runs().get(0).submittedAt().toEpochMilli(),
             entry -> formats.dayAndTime(entry.runs().get(0).submittedAt())));
     columns.add(duration());
+    for (Fact fact : Fact.values()) {
+      String id = Map.of(Fact.NAME, NAME, Fact.SCORE, SCORE).getOrDefault(fact, fact.id());
+      columns.stream()
+          .filter(column -> column.getId().equals(id))
+          .forEach(column -> column.setUserData(fact));
+    }
     return columns;
+  }
+
+  /** A column for a setting, a metric or the project. */
+  RunColumn of(RunField field) {
+    FieldTexts names = FieldTexts.of(context);
+    RunColumn column = new RunColumn(entry -> SortValue.of(field.keyOf(entry.run())));
+    column.setUserData(field);
+    titled(
+        column,
+        field.id(),
+        HyperparameterTexts.brief(names.label(field)),
+        field == Fact.PROJECT ? 120 : 84);
+    if (field == Fact.PROJECT) {
+      column.setCellFactory(ignored ->
+          new TextCell(entry -> RunEntryTexts.common(entry, run -> names.text(field, run)), ""));
+    } else {
+      numeric(column, entry -> names.text(field, entry.run()));
+    }
+    return column;
   }
 
   private TableColumn<RunRow, RunEntry> score() {
@@ -220,26 +244,6 @@ final class RunsTableColumns {
         sortable(id, width, entry -> SortValue.ofText(text.apply(entry)));
     column.setCellFactory(ignored -> new TextCell(text, style));
     return column;
-  }
-
-  private <T extends Number> TableColumn<RunRow, RunEntry> setting(
-      String id, double width, Function<Hyperparameters, T> value, Function<T, String> format) {
-    return optional(
-        id, width, run -> run.asTraining().map(TrainingWork::hyperparameters).map(value), format);
-  }
-
-  /** A number that some runs may lack. Those runs sort below all others. */
-  private <T extends Number> TableColumn<RunRow, RunEntry> optional(
-      String id, double width, Function<RunView, Optional<T>> value, Function<T, String> format) {
-    return number(
-        id,
-        width,
-        entry -> value.apply(entry.run()).map(Number::doubleValue).orElse(Double.NEGATIVE_INFINITY),
-        entry -> value.apply(entry.run()).map(format).orElse(LocalFormats.NONE));
-  }
-
-  private static Optional<Double> testLoss(RunView run) {
-    return Optional.ofNullable(run.result()).map(RunResult::testLoss);
   }
 
   private TableColumn<RunRow, RunEntry> number(

@@ -1,16 +1,24 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.internal.runs.RunField;
+import io.trainyard.contract.internal.runs.RunField.Logged;
 import io.trainyard.desktop.preferences.DesktopSettingsStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javafx.scene.control.TableColumn;
 import org.jspecify.annotations.Nullable;
 
 /** Saves columns, sort order and filter of the runs table. */
-record RunsTablePreferences(DesktopSettingsStore preferences, RunsTable table) {
+record RunsTablePreferences(
+    DesktopSettingsStore preferences, RunsTable table, FieldColumns fields) {
+  /** The columns that version 0.7.0 had for settings and results, and the ids of their fields. */
+  private static final Map<String, String> RENAMED =
+      Map.of("rate", "learningRate", "batch", "batchSize", "loss", "last:" + Logged.TEST_LOSS);
+
   private static final String NAME = "runs.table";
 
   /** The layout as saved in desktop.json; columns are identified by id. */
@@ -26,11 +34,18 @@ record RunsTablePreferences(DesktopSettingsStore preferences, RunsTable table) {
         new TableLayout(List.of(), Map.of(), List.of(), null, false, RunFilter.ALL, List.of());
 
     TableLayout {
-      order = order == null ? List.of() : List.copyOf(order);
+      order = renamed(order);
+      sortedBy = sortedBy == null ? null : RENAMED.getOrDefault(sortedBy, sortedBy);
       widths = widths == null ? Map.of() : Map.copyOf(widths);
-      hidden = hidden == null ? List.of() : List.copyOf(hidden);
-      wanted = wanted == null ? List.of() : List.copyOf(wanted);
+      hidden = renamed(hidden);
+      wanted = renamed(wanted);
       filter = filter == null ? RunFilter.ALL : filter;
+    }
+
+    private static List<String> renamed(@Nullable List<String> ids) {
+      return ids == null
+          ? List.of()
+          : ids.stream().map(id -> RENAMED.getOrDefault(id, id)).toList();
     }
   }
 
@@ -40,6 +55,10 @@ record RunsTablePreferences(DesktopSettingsStore preferences, RunsTable table) {
     if (layout.order().isEmpty()) {
       return layout.filter();
     }
+    List<String> fixed = table.getColumns().stream().map(TableColumn::getId).toList();
+    Stream.concat(layout.wanted().stream(), Stream.ofNullable(layout.sortedBy()))
+        .filter(id -> !fixed.contains(id))
+        .forEach(id -> fields.add(RunField.parse(id)));
     List<TableColumn<RunRow, ?>> columns = new ArrayList<>(table.getColumns());
     table.wanted().addAll(layout.wanted());
     columns.sort(Comparator.comparingInt(column -> position(layout, column)));

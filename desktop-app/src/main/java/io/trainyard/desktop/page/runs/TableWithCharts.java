@@ -31,7 +31,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 
 /**
  * The table of runs and, if the user wants them, charts beside it: the curves of some runs, and a
- * result over a setting. The charts draw only while they are visible.
+ * column over another. The charts draw only while they are visible.
  */
 final class TableWithCharts extends SplitPane implements AutoCloseable {
   private static final Duration DRAWING_DELAY = Duration.millis(100);
@@ -39,6 +39,7 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
   private final Translations texts;
   private final RunsTable table;
   private final RunRows rows;
+  private final FieldColumns columns;
   private final RunCurves curves;
   private final ChartedRuns charted;
   private final Runnable onChange;
@@ -59,7 +60,7 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
       PageContext context,
       RunsTable table,
       RunRows rows,
-      RunSettings settings,
+      FieldColumns columns,
       RunCurves curves,
       ChartedRuns charted,
       Runnable onChange) {
@@ -72,7 +73,8 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
     this.factory = new ChartFactory(context, new SharedChartSettings());
     this.charts = ComparisonCharts.of(factory, texts.get("runs.curves.empty"));
     this.titledCharts = List.of(titled(charts.loss()), titled(charts.score()));
-    this.scatter = new RunScatterView(context, settings);
+    this.scatter = new RunScatterView(context);
+    this.columns = columns;
     this.button = Buttons.toggle("runs-charts", texts.get("runs.charts"));
     build();
     drawing.setOnFinished(event -> drawCurves());
@@ -98,6 +100,13 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
 
   ToggleButton button() {
     return button;
+  }
+
+  /** Shows the scatter plot, and returns it. */
+  RunScatterView scatter() {
+    tabs.select(1);
+    show(true);
+    return scatter;
   }
 
   boolean areChartsShown() {
@@ -153,7 +162,7 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
   private void refresh() {
     charts.setActive(active && curvesChosen);
     if (active && !curvesChosen) {
-      scatter.show(rows.matching());
+      scatter.show(rows.matching(), columns.shown());
     }
     requestDrawing();
   }

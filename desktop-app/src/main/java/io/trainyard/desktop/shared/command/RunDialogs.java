@@ -9,6 +9,7 @@ import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.hyperparameter.ContinueFields;
@@ -144,6 +145,9 @@ record RunDialogs(Translations texts) {
     TextArea notes = new TextArea(Objects.requireNonNullElse(run.notes(), ""));
     notes.setPrefRowCount(5);
     notes.setWrapText(true);
+    KeyboardFocus.leaveOnTab(notes);
+    String before = Objects.requireNonNullElse(run.project(), "");
+    TextField project = new TextField(before);
     VBox fields =
         new VBox(
             6,
@@ -151,6 +155,8 @@ record RunDialogs(Translations texts) {
             name,
             label("training.tags"),
             tags,
+            label("runs.column.project"),
+            project,
             label("runs.notes"),
             notes);
     showForm(
@@ -159,7 +165,11 @@ record RunDialogs(Translations texts) {
         fields,
         () ->
             new AnnotateRequest(
-                name.getText().strip(), SettingCheck.tags(tags.getText()), notes.getText(), null),
+                name.getText().strip(),
+                SettingCheck.tags(tags.getText()),
+                notes.getText(),
+                null,
+                project.getText().equals(before) ? null : project.getText().strip()),
         then);
   }
 

@@ -9,6 +9,7 @@ import io.trainyard.desktop.text.RunTexts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,11 +44,13 @@ public record RunGroup(String id, List<RunView> runs, @Nullable SearchView searc
    */
   public RunView best() {
     String bestTrial = search == null ? null : search.bestRunId();
+    SharedItems shared = SharedItems.of(runs);
+    Function<RunView, @Nullable Score> score =
+        run -> run.script() == null ? shared.score(run) : run.script().summary().score();
     return runs.stream()
         .filter(run -> run.runId().equals(bestTrial))
         .findFirst()
-        .or(() ->
-            runs.stream().min(Comparator.comparing(SharedItems.of(runs)::score, Score.BEST_FIRST)))
+        .or(() -> runs.stream().min(Comparator.comparing(score, Score.BEST_FIRST)))
         .orElse(runs.get(0));
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.runs;
 
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.Trial;
@@ -65,17 +66,17 @@ public sealed interface RunGrouping {
     }
   }
 
-  /** The runs with the same value of a setting share a row. */
-  record BySetting(RunSetting setting) implements RunGrouping {
+  /** The runs with the same value of a field share a row. */
+  record ByField(RunField field, FieldTexts names) implements RunGrouping {
     @Override
     public String id() {
-      return setting.id();
+      return field.id();
     }
 
-    /** Returns only the value, because the button above the table names the setting. */
+    /** Returns only the value, because the button above the table names the field. */
     @Override
     public String groupOf(RunView run) {
-      return setting.textOf(run);
+      return names.groupOf(field, run);
     }
   }
 }

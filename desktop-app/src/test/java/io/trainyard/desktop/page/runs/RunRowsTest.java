@@ -3,13 +3,14 @@ package io.trainyard.desktop.page.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.shared.runs.RunGrouping;
-import io.trainyard.desktop.shared.runs.RunSetting;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
@@ -23,6 +24,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import org.junit.jupiter.api.Test;
 
 class RunRowsTest {
+  private static final FieldTexts NAMES =
+      new FieldTexts(new Translations(Language.ENGLISH), () -> DatasetNames.NONE);
+
   private final RunRows rows = new RunRows(() -> DatasetNames.NONE);
   private final RunView first = SampleRuns.run("a", RunState.RUNNING);
   private final RunView second = SampleRuns.run("b", RunState.SUCCEEDED);
@@ -77,14 +81,14 @@ class RunRowsTest {
     rows.shown().get(0).checked().set(true);
     RunRow ended = rows.shown().get(1);
 
-    rows.filter(RunFilter.ALL.withState(DisplayedState.SUCCEEDED));
+    rows.filter(RunFilter.ALL.withState(DisplayedState.SUCCEEDED), NAMES);
 
     assertThat(rows.commandTargets(List.of(ended))).containsExactly(ended);
   }
 
   @Test
   void hidesAChangedRunThatNoLongerMatchesTheFilter() {
-    rows.filter(RunFilter.ALL.withState(DisplayedState.RUNNING));
+    rows.filter(RunFilter.ALL.withState(DisplayedState.RUNNING), NAMES);
     rows.show(List.of(first, second), List.of());
     assertThat(rows.shown()).hasSize(1);
 
@@ -110,7 +114,7 @@ class RunRowsTest {
         SampleRuns.run("d", RunState.SUCCEEDED, run -> run.put("notes", "the BASE line"));
 
     rows.show(List.of(first, tagged, noted), List.of());
-    rows.filter(RunFilter.ALL.withText("base"));
+    rows.filter(RunFilter.ALL.withText("base"), NAMES);
 
     assertThat(rows.shown()).extracting(row -> row.run().runId()).containsExactly("c", "d");
   }
@@ -139,17 +143,15 @@ class RunRowsTest {
 
   @Test
   void groupsRunsByASetting() {
-    RunSettings settings =
-        new RunSettings(new Translations(Language.ENGLISH), () -> DatasetNames.NONE);
     rows.show(List.of(withRate("a", 0.01), withRate("b", 0.001), withRate("c", 0.01)), List.of());
 
-    rows.group(new RunGrouping.BySetting(settings.find("learningRate").orElseThrow()));
+    rows.group(new RunGrouping.ByField(RunField.parse("learningRate"), NAMES));
 
     assertThat(rows.shown())
         .extracting(row -> row.entry().get().id())
         .containsExactlyInAnyOrder("0.01", "0.001");
-    assertThat(settings.differing(rows.runs()))
-        .extracting(RunSetting::id)
+    assertThat(RunField.differing(rows.runs()))
+        .extracting(RunField::id)
         .containsExactly("learningRate");
   }
 

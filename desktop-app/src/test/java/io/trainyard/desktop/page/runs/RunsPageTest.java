@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.page.FakeWindow;
@@ -19,7 +18,6 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -82,25 +80,6 @@ class RunsPageTest {
   }
 
   @Test
-  void keepsTheChosenMeasureOfTheScatterChartWhenRunsArrive() throws Exception {
-    onWindow(() -> {
-      var context = window.context(cluster, folder);
-      RunScatterView view =
-          new RunScatterView(context, new RunSettings(context.texts(), () -> DatasetNames.NONE));
-      ComboBox<?> measure = (ComboBox<?>) view.lookup(".combo-box");
-      assertThat(measure.getValue()).isEqualTo("Expected accuracy");
-      measure.getSelectionModel().select(1);
-
-      view.show(
-          List.of(
-              SampleRuns.run("a", RunState.SUCCEEDED), SampleRuns.run("b", RunState.SUCCEEDED)));
-
-      assertThat(measure.getItems()).hasSize(4);
-      assertThat(measure.getValue()).isEqualTo("Test loss");
-    });
-  }
-
-  @Test
   void theColumnsFitTheUsualAndTheSmallestWindow() throws Exception {
     onWindow(() -> {
       for (double width : List.of(1_022.0, 766.0, 1_600.0)) {
@@ -114,7 +93,7 @@ class RunsPageTest {
       }
       assertThat(table().getVisibleLeafColumns())
           .extracting(TableColumn::getId)
-          .contains("rate", "model")
+          .contains("model")
           .doesNotContain("seed");
     });
   }

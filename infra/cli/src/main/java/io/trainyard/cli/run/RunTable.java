@@ -5,16 +5,20 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.internal.facts.ScriptFacts;
+import io.trainyard.contract.internal.runs.RunField;
+import io.trainyard.contract.internal.runs.RunField.Fact;
+import io.trainyard.contract.internal.runs.RunField.Setting;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
-import io.trainyard.contract.run.RunQuery.Sort;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -24,33 +28,53 @@ import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.search.SearchView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table of runs, in which a search can stand for its trials. */
-record RunTable(List<Row> rows, DatasetNames datasets) {
+record RunTable(List<Row> rows, DatasetNames datasets, List<RunField> fields) {
+  /** The facts that need no further column. */
+  static final Set<RunField> USUAL =
+      Set.of(
+          Fact.NAME,
+          Fact.MODEL,
+          Fact.DATASET,
+          Fact.STATE,
+          Fact.SUBMITTED,
+          Fact.PRIORITY,
+          Fact.OWNER);
+
   private static final int PRIORITY_COLUMN = 4;
 
-  record Row(Instant submittedAt, int priority, @Nullable String submittedBy, List<String> cells) {}
+  record Row(
+      Instant submittedAt,
+      int priority,
+      @Nullable String submittedBy,
+      List<String> cells,
+      List<String> values) {}
 
-  static RunTable of(List<RunView> runs, DatasetNames datasets) {
-    return new RunTable(runs.stream().map(run -> row(run, datasets)).toList(), datasets);
+  static RunTable of(List<RunView> runs, DatasetNames datasets, List<RunField> fields) {
+    return new RunTable(
+        runs.stream().map(run -> row(run, datasets, fields)).toList(), datasets, fields);
   }
 
   /** Inserts the searches into a list that is sorted by the time of submission. */
-  RunTable with(List<SearchView> searches, Sort order, int limit) {
+  RunTable with(List<SearchView> searches, boolean newestFirst, int limit) {
     if (searches.isEmpty()) {
       return this;
     }
     Comparator<Row> oldestFirst = Comparator.comparing(Row::submittedAt);
     return new RunTable(
         Stream.concat(rows.stream(), searches.stream().map(this::row))
-            .sorted(order == Sort.NEWEST ? oldestFirst.reversed() : oldestFirst)
+            .sorted(newestFirst ? oldestFirst.reversed() : oldestFirst)
             .limit(limit)
             .toList(),
-        datasets);
+        datasets,
+        fields);
   }
 
   int size() {
@@ -62,6 +86,8 @@ record RunTable(List<Row> rows, DatasetNames datasets) {
     boolean priorities = rows.stream().anyMatch(row -> row.priority() != 0);
     List<String> titles =
         new ArrayList<>(List.of("RUN", "~NAME", "MODEL", "~DATASET", "STATE", "~PROGRESS"));
+    fields.forEach(field ->
+        titles.add("~" + Words.printable(field.id().replaceFirst("^(last:|config\\.)", ""))));
     titles.add(narrow ? "AGE" : "SUBMITTED");
     if (priorities) {
       titles.add(PRIORITY_COLUMN, ">PRIORITY");
@@ -69,6 +95,7 @@ record RunTable(List<Row> rows, DatasetNames datasets) {
     Table table = new Table(titles.toArray(String[]::new));
     for (Row row : rows) {
       List<String> cells = new ArrayList<>(row.cells());
+      cells.addAll(row.values());
       Instant submitted = row.submittedAt();
       cells.add(
           narrow
@@ -96,10 +123,11 @@ record RunTable(List<Row> rows, DatasetNames datasets) {
             ModelNames.PLAIN.of(search),
             datasets.of(search.dataset(), null),
             search.state().name(),
-            best == null ? trials : trials + ", best validation " + ScoreText.value(best)));
+            best == null ? trials : trials + ", best validation " + ScoreText.value(best)),
+        Collections.nCopies(fields.size(), "-"));
   }
 
-  private static Row row(RunView run, DatasetNames datasets) {
+  private static Row row(RunView run, DatasetNames datasets, List<RunField> fields) {
     String name = run.name();
     String progress = progress(run);
     if (run.archived()) {
@@ -115,7 +143,17 @@ record RunTable(List<Row> rows, DatasetNames datasets) {
             ModelNames.PLAIN.of(run),
             datasets.of(run).isEmpty() ? "-" : datasets.of(run),
             run.state().name(),
-            progress));
+            progress),
+        fields.stream().map(field -> cell(field, run)).toList());
+  }
+
+  private static String cell(RunField field, RunView run) {
+    return switch (field.valueOf(run)) {
+      case null -> "-";
+      case Double number when !(field instanceof Setting) ->
+          ScriptFacts.value(number, Sentences.PLAIN);
+      case Object value -> Words.printable(RunFacts.settingValue(value, Sentences.PLAIN));
+    };
   }
 
   private static String score(RunResult result) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record ScriptRequest(ScriptSpec script, @Nullable String name, @Nullable List<String> tags) {
   public ScriptRequest {
     ScriptLimits.require(script != null, "script", "The request needs a script.");
-    var checked = new AnnotateRequest(name == null ? "" : name, tags, null, null);
+    var checked = new AnnotateRequest(name == null ? "" : name, tags, null, null, null);
     tags = checked.tags();
     name = name == null || name.isEmpty() ? null : checked.name();
   }

@@ -19,6 +19,8 @@ final class RunSearch {
   private static final Comparator<Run> NEWEST =
       Comparator.comparingLong(Run::submittedOffset).reversed();
 
+  private static final String NO_NAME = "\uffff";
+
   private RunSearch() {}
 
   /**
@@ -28,9 +30,17 @@ final class RunSearch {
    */
   static List<Run> search(Stream<Run> runs, RunQuery query) {
     Stream<Run> matches = runs.filter(run -> matches(run, query));
-    return query.sort() == RunQuery.Sort.NEWEST
-        ? matches.toList()
-        : matches.sorted(comparator(query.sort())).toList();
+    Comparator<Run> order = comparator(query.sort());
+    if (query.fields().reverse() && query.fields().sort() == null) {
+      Comparator<Run> missingLast = Comparator.comparing(run -> lacksValue(run, query.sort()));
+      return matches.sorted(missingLast.thenComparing(order.reversed())).toList();
+    }
+    return query.sort() == RunQuery.Sort.NEWEST ? matches.toList() : matches.sorted(order).toList();
+  }
+
+  private static boolean lacksValue(Run run, RunQuery.Sort sort) {
+    return (sort == RunQuery.Sort.ACCURACY && score(run) == null)
+        || (sort == RunQuery.Sort.NAME && name(run).equals(NO_NAME));
   }
 
   private static boolean matches(Run run, RunQuery query) {
@@ -67,7 +77,7 @@ final class RunSearch {
 
   private static String name(Run run) {
     String name = run.annotations().name();
-    return name == null || name.isEmpty() ? "\uffff" : name.toLowerCase(Locale.ROOT);
+    return name == null || name.isEmpty() ? NO_NAME : name.toLowerCase(Locale.ROOT);
   }
 
   private static @Nullable Score score(Run run) {

@@ -34,6 +34,7 @@ import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.RunSeries;
+import io.trainyard.node.history.RunFieldSearch;
 import io.trainyard.node.lookup.RunErrors;
 import io.trainyard.node.lookup.RunResolver;
 import io.trainyard.node.lookup.SearchLookup;
@@ -52,6 +53,7 @@ import io.trainyard.node.service.Runs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,7 +67,8 @@ public record RunService(
     History history,
     ModelService models,
     NetworkFinder networks,
-    ScriptTracker scripts)
+    ScriptTracker scripts,
+    RunFieldSearch fields)
     implements Runs {
   private static final Logger LOG = LoggerFactory.getLogger(RunService.class);
 
@@ -92,7 +95,15 @@ public record RunService(
   @Override
   public Runs as(@Nullable String person) {
     return new RunService(
-        journal, submissions.as(person), workers, waitReasons, history, models, networks, scripts);
+        journal,
+        submissions.as(person),
+        workers,
+        waitReasons,
+        history,
+        models,
+        networks,
+        scripts,
+        fields);
   }
 
   @Override
@@ -126,6 +137,16 @@ public record RunService(
                 .filter(SearchLookup.filter(registry, query.trials()))
                 .map(scripts::withProgress),
             query);
+    RunQuery.Fields wanted = query.fields();
+    if (wanted.sort() != null || wanted.project() != null || !wanted.where().isEmpty()) {
+      // Why a run waits is slow to find out, and no field needs it.
+      Stream<RunView> plain =
+          matches.stream().map(run -> RunViews.of(run, null, null, null, Detail.SUMMARY));
+      matches =
+          fields.search(plain, wanted).stream()
+              .map(run -> requireRun(registry, run.runId()))
+              .toList();
+    }
     List<RunView> page =
         matches.stream()
             .skip(query.offset())
@@ -145,12 +166,13 @@ public record RunService(
     RunRegistry registry = journal.registry();
     Run run = requireRun(registry, runId);
     return run.phase() instanceof RunPhase.Failed failed
-        ? RunViews.of(
-            scripts.withProgress(run),
-            null,
-            null,
-            withLastLogLines(run, failed.error()),
-            Detail.FULL)
+        ? fields.complete(
+            RunViews.of(
+                scripts.withProgress(run),
+                null,
+                null,
+                withLastLogLines(run, failed.error()),
+                Detail.FULL))
         : view(run, registry);
   }
 
@@ -239,18 +261,18 @@ public record RunService(
             request.archived(),
             null,
             null,
-            null));
+            request.project()));
   }
 
   @Override
   public RunView retry(String runId, RetryRequest changes, @Nullable String idempotencyKey) {
-    return view(submissions.retry(runId, changes.command(), idempotencyKey), journal.registry());
+    return inProjectOf(runId, submissions.retry(runId, changes.command(), idempotencyKey));
   }
 
   @Override
   public RunView continueRun(
       String runId, ContinueRequest request, @Nullable String idempotencyKey) {
-    return view(submissions.continueRun(runId, request, idempotencyKey), journal.registry());
+    return inProjectOf(runId, submissions.continueRun(runId, request, idempotencyKey));
   }
 
   @Override
@@ -260,7 +282,18 @@ public record RunService(
 
   @Override
   public RunView cloneRun(String runId, CloneRequest changes, @Nullable String idempotencyKey) {
-    return view(submissions.cloneRun(runId, changes, idempotencyKey), journal.registry());
+    return inProjectOf(runId, submissions.cloneRun(runId, changes, idempotencyKey));
+  }
+
+  /** A derived run joins the project to which its parent was moved. */
+  private RunView inProjectOf(String parentId, Run child) {
+    RunRegistry registry = journal.registry();
+    return registry
+        .find(parentId)
+        .map(parent -> parent.annotations().project())
+        .filter(project -> child.annotations().project() == null)
+        .map(project -> annotate(child.id(), new AnnotateRequest(null, null, null, null, project)))
+        .orElseGet(() -> view(child, registry));
   }
 
   @Override
@@ -321,8 +354,9 @@ public record RunService(
         run.worker() == null || run.isScript()
             ? null
             : workers.progress(run.id(), run.attemptNumber()).orElse(null);
-    return RunViews.of(
-        scripts.withProgress(run), progress, explanation(run, registry), run.error(), detail);
+    return fields.complete(
+        RunViews.of(
+            scripts.withProgress(run), progress, explanation(run, registry), run.error(), detail));
   }
 
   public StateExplanation explanation(Run run, RunRegistry registry) {

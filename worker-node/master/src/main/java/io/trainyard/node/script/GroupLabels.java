@@ -33,9 +33,10 @@ record GroupLabels(Run first) {
     String numbered = numbered(training.number());
     String wanted = training.name() == null ? numbered : training.name();
     String name = old == null || RunNames.isOfScript(old) || old.equals(numbered) ? wanted : null;
-    return tags.equals(known) && (name == null || name.equals(old))
+    String project = run.annotations().project() == null ? training.project() : null;
+    return tags.equals(known) && project == null && (name == null || name.equals(old))
         ? Optional.empty()
-        : Optional.of(new AnnotateRequest(name, tags, null, null));
+        : Optional.of(new AnnotateRequest(name, tags, null, null, project));
   }
 
   /** Such as "sweep-2", if the first run has a name that somebody has chosen. */

@@ -83,7 +83,7 @@ public record ScriptService(
         String key = TrainingIds.key(runId, training.number());
         run = script(begin(labels.furtherRun(), person, key).runId());
         labels
-            .changes(first, new ScriptTraining(1, null, null), true)
+            .changes(first, new ScriptTraining(1, null, null, null), true)
             .ifPresent(change -> runs.annotate(runId, change));
       }
       String id = run.id();

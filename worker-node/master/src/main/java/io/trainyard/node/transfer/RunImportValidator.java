@@ -127,7 +127,9 @@ final class RunImportValidator {
   /** Applies the limits for annotations and lists of this cluster. */
   private static void checkView(EndedRun run) {
     RunView view = run.view();
-    var _ = new AnnotateRequest(view.name(), view.tags(), view.notes(), view.archived());
+    var _ =
+        new AnnotateRequest(
+            view.name(), view.tags(), view.notes(), view.archived(), view.project());
     run.labels().forEach(ModelLabel::check);
     if (run.threshold() != null) {
       var _ = new Threshold(run.threshold());

@@ -50,7 +50,18 @@ class RunSearchTest {
     assertThat(ids(query(null, "x", "two", Archived.ALL))).isEmpty();
     assertThat(ids(query(null, null, "irs", Archived.ALL))).containsExactly("first");
     RunQuery lstm =
-        new RunQuery(null, ModelType.LSTM, null, null, Archived.ALL, Sort.NEWEST, 9, 0, null, null);
+        new RunQuery(
+            null,
+            ModelType.LSTM,
+            null,
+            null,
+            Archived.ALL,
+            Sort.NEWEST,
+            9,
+            0,
+            null,
+            null,
+            RunQuery.Fields.NONE);
     assertThat(ids(lstm)).isEmpty();
   }
 
@@ -79,11 +90,13 @@ class RunSearchTest {
   }
 
   private static RunQuery usual(Sort sort) {
-    return new RunQuery(null, null, null, null, Archived.FALSE, sort, 9, 0, null, null);
+    return new RunQuery(
+        null, null, null, null, Archived.FALSE, sort, 9, 0, null, null, RunQuery.Fields.NONE);
   }
 
   private static RunQuery query(
       @Nullable RunState state, @Nullable String tag, @Nullable String text, Archived archived) {
-    return new RunQuery(state, null, tag, text, archived, Sort.NEWEST, 9, 0, null, null);
+    return new RunQuery(
+        state, null, tag, text, archived, Sort.NEWEST, 9, 0, null, null, RunQuery.Fields.NONE);
   }
 }

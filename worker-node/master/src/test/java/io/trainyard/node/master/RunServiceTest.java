@@ -11,15 +11,21 @@ import io.trainyard.contract.journal.JournalEvent.AttemptLost;
 import io.trainyard.contract.journal.JournalEvent.Claimed;
 import io.trainyard.contract.journal.JournalEvent.Failed;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunQuery;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.MetricRange;
 import io.trainyard.node.choice.FakeResources;
+import io.trainyard.node.history.DatasetNameCache;
+import io.trainyard.node.history.RunFieldSearch;
 import io.trainyard.node.master.assignment.DatasetReadiness;
 import io.trainyard.node.master.assignment.RetryBackoff;
 import io.trainyard.node.master.assignment.WaitReasons;
@@ -34,8 +40,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The last log lines of runs that reached the retry limit, and steering. */
@@ -46,6 +54,7 @@ class RunServiceTest {
   private final FakeHistory fakeHistory = new FakeHistory();
   private final ManualTimer timer = new ManualTimer();
   private final WorkerRegistry workers = new WorkerRegistry(timer);
+  private final FakeSeries series = new FakeSeries();
   private final RunService service = createService();
 
   private RunService createService() {
@@ -72,7 +81,56 @@ class RunServiceTest {
                 id -> Optional.empty()),
             (run, threshold) -> null),
         new NetworkFinder(new InMemoryDatasets(), (id, out) -> false),
-        new ScriptTracker(journal, new InMemoryTelemetry(), Clock.systemUTC()));
+        new ScriptTracker(journal, new InMemoryTelemetry(), Clock.systemUTC()),
+        new RunFieldSearch(
+            series, new DatasetNameCache(new InMemoryDatasets(), Clock.systemUTC())));
+  }
+
+  private void logged(String run, double last, double highest) {
+    journal.scenario.tracked(run);
+    series.stored.put(run, Map.of("val/f1", new MetricRange(2, last, 0, highest)));
+  }
+
+  private List<String> ids(@Nullable String sort, @Nullable String project, String... where) {
+    var fields = new RunQuery.Fields(sort, false, project, List.of(where));
+    return service.list(RunQuery.all(2).withFields(fields)).runs().stream()
+        .map(RunView::runId)
+        .toList();
+  }
+
+  @Test
+  void waitsForTheMetricsOfAllRunsBeforeItCutsThePage() {
+    logged("a", 0.8, 0.8);
+    logged("b", 0.6, 0.9);
+    logged("c", 0.7, 0.7);
+    journal.scenario.submitted("training");
+
+    assertThat(ids("state", null)).hasSize(2);
+    assertThat(series.loaded).isEmpty();
+    assertThat(ids("val/f1", null)).containsExactly("a", "c");
+    assertThat(ids("best:val/f1", null, "val/f1<0.75")).containsExactly("b", "c");
+  }
+
+  @Test
+  void namesTheNearestFieldsInPlaceOfAnUnknownOne() {
+    logged("a", 0.8, 0.8);
+
+    assertThatThrownBy(() -> ids("val/f2", null))
+        .hasMessageContaining("are last:val/f1, best:val/f1");
+    assertThatThrownBy(() -> ids(null, null, "val/f1>high"))
+        .hasMessageContaining("is no condition");
+  }
+
+  @Test
+  void aRunCanBeMovedToAnotherProjectAndBack() {
+    journal.scenario.submitted("a").submitted("b");
+
+    service.annotate("a", new AnnotateRequest(null, null, null, null, "thesis"));
+    assertThat(ids(null, "thesis")).containsExactly("a");
+    assertThat(service.cloneRun("a", CloneRequest.NONE, null).project()).isEqualTo("thesis");
+
+    service.annotate("a", new AnnotateRequest(null, null, null, null, ""));
+    assertThat(ids(null, "mnist")).containsExactly("b", "a");
   }
 
   private void lostThrice(String run) {

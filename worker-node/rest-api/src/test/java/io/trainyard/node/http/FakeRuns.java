@@ -65,6 +65,7 @@ record FakeRuns(FakeBackend backend) implements Runs {
 
   private static String describe(RunQuery query) {
     String trials = query.trials() == null ? "" : " " + query.trials();
+    String fields = query.fields().equals(RunQuery.Fields.NONE) ? "" : " " + query.fields();
     return Stream.of(
             "runs",
             query.state(),
@@ -76,7 +77,7 @@ record FakeRuns(FakeBackend backend) implements Runs {
             query.limit(),
             query.offset())
         .map(String::valueOf)
-        .collect(Collectors.joining(" ", "", trials));
+        .collect(Collectors.joining(" ", "", trials + fields));
   }
 
   @Override

@@ -201,13 +201,15 @@ class RunControlRoutesTest {
 
     node.get("/api/v1/runs?trials=flowers");
     node.get("/api/v1/runs?trials=all");
+    node.get("/api/v1/runs?sort=best:f1&reverse=true&project=p&where=lr%3C1&where=a%3Db");
 
     assertThat(node.receivedRequests())
         .containsExactly(
             "runs null CNN a b nig ALL ACCURACY 50 0",
             "runs null null null null FALSE NEWEST 50 0 flowers",
-            "runs null null null null FALSE NEWEST 50 0");
-    for (String bad : List.of("model=gan", "archived=maybe", "sort=loss")) {
+            "runs null null null null FALSE NEWEST 50 0",
+            "runs null null null null FALSE NEWEST 50 0 Fields[sort=best:f1, reverse=true, project=p, where=[lr<1, a=b]]");
+    for (String bad : List.of("model=gan", "archived=maybe", "reverse=maybe")) {
       Problem problem = TestWebServer.problem(node.get("/api/v1/runs?" + bad));
       assertThat(problem.field()).isEqualTo(bad.substring(0, bad.indexOf('=')));
     }

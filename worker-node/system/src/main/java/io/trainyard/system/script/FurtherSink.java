@@ -39,7 +39,7 @@ final class FurtherSink implements ScriptSink {
   /** Its sender knows no other training than its own. */
   @Override
   public synchronized Named label(ScriptTraining own) {
-    Named run = first.label(new ScriptTraining(number, own.name(), own.tags()));
+    Named run = first.label(new ScriptTraining(number, own.name(), own.tags(), own.project()));
     name = run.name();
     if (begun == null) {
       begun = first.forRun(run.id());
@@ -50,7 +50,7 @@ final class FurtherSink implements ScriptSink {
 
   private synchronized ScriptSink run() {
     if (begun == null) {
-      var _ = label(new ScriptTraining(number, null, null));
+      var _ = label(new ScriptTraining(number, null, null, null));
     }
     return Objects.requireNonNull(begun);
   }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The name and the tags that a script has chosen for its run. */
-record RunLabels(@Nullable String name, List<String> tags) {
-  static final RunLabels NONE = new RunLabels(null, List.of());
+/** The name, the tags and the project that a script has chosen for its run. */
+record RunLabels(@Nullable String name, List<String> tags, @Nullable String project) {
+  static final RunLabels NONE = new RunLabels(null, List.of(), null);
 
   /** The first name stays, since later ones belong to parts of the script. */
   RunLabels named(@Nullable String given) {
@@ -17,7 +17,11 @@ record RunLabels(@Nullable String name, List<String> tags) {
       return this;
     }
     int length = Math.min(given.length(), RunFieldLimits.MAX_NAME_LENGTH);
-    return new RunLabels(Words.safe(given.substring(0, length)), tags);
+    return new RunLabels(Words.safe(given.substring(0, length)), tags, project);
+  }
+
+  RunLabels inProject(@Nullable String given) {
+    return project == null ? new RunLabels(name, tags, given) : this;
   }
 
   boolean hasRoomFor(String tag) {
@@ -27,7 +31,8 @@ record RunLabels(@Nullable String name, List<String> tags) {
   }
 
   RunLabels with(String tag) {
-    return new RunLabels(name, Stream.concat(tags.stream(), Stream.of(tag)).distinct().toList());
+    return new RunLabels(
+        name, Stream.concat(tags.stream(), Stream.of(tag)).distinct().toList(), project);
   }
 
   /** Leaves out the tags that do not fit. */
@@ -40,6 +45,7 @@ record RunLabels(@Nullable String name, List<String> tags) {
   }
 
   RunLabels without(String key) {
-    return new RunLabels(name, tags.stream().filter(tag -> !tag.startsWith(key + "=")).toList());
+    return new RunLabels(
+        name, tags.stream().filter(tag -> !tag.startsWith(key + "=")).toList(), project);
   }
 }

@@ -138,7 +138,7 @@ final class SpoolSender implements AutoCloseable {
     if (!labels.equals(sentLabels)) {
       refusable(
           "the name and the tags",
-          () -> sink.label(new ScriptTraining(1, labels.name(), labels.tags())));
+          () -> sink.label(new ScriptTraining(1, labels.name(), labels.tags(), labels.project())));
       sentLabels = labels;
     }
   }

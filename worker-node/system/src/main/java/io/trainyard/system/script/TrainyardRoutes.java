@@ -79,6 +79,7 @@ final class TrainyardRoutes {
             query.path("process").asText(""),
             old ->
                 old.named(request.name())
+                    .inProject(request.script().project())
                     .withAll(Objects.requireNonNullElse(request.tags(), List.of())));
     String id = UUID.randomUUID().toString();
     senders.put(id, new Sender(run, source));

@@ -2,6 +2,7 @@ package io.trainyard.contract.internal.runs;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public record FieldValue(double number, String text) implements Comparable<Field
       case null -> null;
       // Adding 0 turns -0.0 into 0.0.
       case Double number -> number.isNaN() ? null : new FieldValue(number + 0.0, "");
+      case List<?> parts -> of(String.join(", ", parts.stream().map(String::valueOf).toList()));
       case Instant time -> new FieldValue((double) time.toEpochMilli(), "");
       default -> {
         String text = value.toString();

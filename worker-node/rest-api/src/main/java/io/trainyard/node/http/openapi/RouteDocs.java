@@ -61,7 +61,6 @@ public final class RouteDocs {
           entry("modelTypeOverview", escaped(ModelType.overview(Locale.ENGLISH))),
           entry("modelTypes", choices(ModelType.values())),
           entry("archivedChoices", choices(RunQuery.Archived.values())),
-          entry("sortOrders", choices(RunQuery.Sort.values())),
           entry("invertChoices", choices(PictureUse.Invert.values())),
           entry("fitChoices", choices(PictureUse.Fit.values())),
           entry("columnUses", inBackticks(ColumnUse.values())),

@@ -113,7 +113,7 @@ public record RunRoutes(Runs runs) {
     return new RouteResponse(OK, csv, Map.of("X-Total-Count", String.valueOf(found.total())));
   }
 
-  /** In a list, a script lacks its settings and most of its values. */
+  /** In a list, a script lacks most of its last values. */
   private RunView complete(RunView listed) {
     return listed.script() == null
         ? listed
@@ -127,19 +127,30 @@ public record RunRoutes(Runs runs) {
     int offset = request.intParameter("offset", 0, 0, Integer.MAX_VALUE);
     // A query has only one state and tag. With more, this method filters and cuts the page itself.
     boolean several = states.size() > 1 || tags.size() > 1;
+    var fields =
+        new RunQuery.Fields(
+            request.queryParameter("sort").orElse(null),
+            request.booleanParameter("reverse"),
+            request.queryParameter("project").orElse(null),
+            request.queryParameters("where"));
     RunList found =
         runs.list(
             new RunQuery(
-                states.size() == 1 ? states.get(0) : null,
-                request.enumParameter("model", ModelType.class).orElse(null),
-                tags.isEmpty() ? null : tags.get(0),
-                request.queryParameter("q").orElse(null),
-                request.enumParameter("archived", Archived.class).orElse(Archived.FALSE),
-                request.enumParameter("sort", Sort.class).orElse(Sort.NEWEST),
-                several ? Integer.MAX_VALUE : limit,
-                several ? 0 : offset,
-                request.queryParameter("trials").filter(t -> !t.equals(ALL_TRIALS)).orElse(null),
-                request.submittedBy()));
+                    states.size() == 1 ? states.get(0) : null,
+                    request.enumParameter("model", ModelType.class).orElse(null),
+                    tags.isEmpty() ? null : tags.get(0),
+                    request.queryParameter("q").orElse(null),
+                    request.enumParameter("archived", Archived.class).orElse(Archived.FALSE),
+                    Sort.NEWEST,
+                    several ? Integer.MAX_VALUE : limit,
+                    several ? 0 : offset,
+                    request
+                        .queryParameter("trials")
+                        .filter(t -> !t.equals(ALL_TRIALS))
+                        .orElse(null),
+                    request.submittedBy(),
+                    RunQuery.Fields.NONE)
+                .withFields(fields));
     if (!several) {
       return found;
     }

@@ -78,7 +78,7 @@ final class RunsCsv {
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.all()) {
       columns.add(setting.key(), run -> run.work().setting(setting.key()));
     }
-    return columns.add("submittedBy", RunView::submittedBy);
+    return columns.add("submittedBy", RunView::submittedBy).add("project", RunView::project);
   }
 
   private static void addResult(CsvColumns<RunView> columns) {

@@ -33,10 +33,21 @@ routes:
         description: >-
           `newest` (the default) and `oldest` sort by submission, `changed` by the latest change of
           state, `name` by name, `priority` by the order in the queue, and `accuracy` by test score,
-          best first.
-        schema:
-          type: string
-          enum: {{sortOrders}}
+          best first. Any other word is a fact such as `project`, a setting such as `config.lr` or
+          `lr`, or a metric: `NAME` or `last:NAME`, `best:NAME`, `min:NAME`, `max:NAME`. Metrics
+          are sorted best first, the others ascending, and runs without the value come last.
+        schema: {type: string}
+      - name: reverse
+        description: Whether to reverse the order.
+        schema: {type: boolean, default: false}
+      - name: project
+        description: Only runs of this project.
+        schema: {type: string}
+      - name: where
+        description: >-
+          Only runs that meet this condition on a fact, setting or metric, such as `val/f1>0.8`,
+          `lr=0.001..0.1`, `optimizer!=adam` or `name~base`. It can be repeated up to 20 times.
+        schema: {type: array, items: {type: string}}
       - name: trials
         description: >-
           `all`, the default, lists the trials of searches like other runs; `none` leaves them out;
@@ -69,8 +80,9 @@ routes:
   RUN_ANNOTATE:
     summary: Annotate a run
     description: >-
-      Changes the run's name, tags, notes or archived flag in any state. Omitted fields stay
-      unchanged; an empty name or empty notes remove the old ones.
+      Changes the run's name, tags, notes, project or archived flag in any state. Omitted fields
+      stay unchanged; an empty name or empty notes remove the old ones, and an empty project
+      restores the default.
     errors: [RUN_NOT_FOUND, KAFKA_UNAVAILABLE, OUTCOME_UNKNOWN]
 
   RUN_PAUSE:
