@@ -2,7 +2,7 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.data.table.column.TableColumn;
+import javafx.scene.control.TableColumn;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.page.runs.ColumnChooser.Choice;
 import io.trainyard.desktop.shared.runs.FieldTexts;

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.shared.runs.FieldTexts;
 import io.trainyard.desktop.shared.runs.RunEntry;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.collections.ObservableList;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * JavaFX thread.
  */
 final class RunRows {
+  private static final int MAX_GOALS = 3;
+
   private final SortedRows<RunRow> shown = new SortedRows<>();
   private final Map<String, RunRow> byId = new HashMap<>();
   private final Set<String> openGroups = new HashSet<>();
@@ -73,6 +77,18 @@ final class RunRows {
   /** The runs that match the filter, newest first. */
   List<RunView> matching() {
     return matching;
+  }
+
+  /** The metrics by which searches judge the matching runs, that of the newest search first. */
+  List<String> goals() {
+    return matching.stream()
+        .flatMap(run -> Stream.ofNullable(run.trial()))
+        .flatMap(trial -> Stream.ofNullable(searches.get(trial.searchId())))
+        .flatMap(search -> Stream.ofNullable(search.goal()))
+        .map(SearchGoal::metric)
+        .distinct()
+        .limit(MAX_GOALS)
+        .toList();
   }
 
   /** What the listed runs are ranked by. */

@@ -279,7 +279,7 @@ public final class RunsPage extends Page {
   }
 
   private void rowsChanged() {
-    columns.update(rows.matching(), List.of());
+    columns.update(rows.matching(), rows.goals());
     int all = rows.runs().size();
     int matching = rows.matching().size();
     // No number is shown while the runs are not known yet.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricRange;
-import io.trainyard.data.table.column.TableColumn;
+import javafx.scene.control.TableColumn;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleScripts;

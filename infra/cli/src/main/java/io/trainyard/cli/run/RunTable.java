@@ -25,6 +25,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptSummary;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,7 +112,6 @@ record RunTable(List<Row> rows, DatasetNames datasets, List<RunField> fields) {
 
   private Row row(SearchView search) {
     String name = search.name();
-    Score best = search.bestScore();
     String trials = "search, " + search.endedTrials() + "/" + search.runs() + " trials";
     return new Row(
         search.submittedAt(),
@@ -121,10 +121,19 @@ record RunTable(List<Row> rows, DatasetNames datasets, List<RunField> fields) {
             search.searchId(),
             name == null ? "-" : name,
             ModelNames.PLAIN.of(search),
-            datasets.of(search.dataset(), null),
+            search.dataset().isEmpty() ? "-" : datasets.of(search.dataset(), null),
             search.state().name(),
-            best == null ? trials : trials + ", best validation " + ScoreText.value(best)),
+            trials + best(search)),
         Collections.nCopies(fields.size(), "-"));
+  }
+
+  private static String best(SearchView search) {
+    SearchGoal goal = search.goal();
+    if (goal != null && search.bestValue() != null) {
+      return ", best " + goal.metric() + " " + SearchGoal.text(search.bestValue());
+    }
+    Score best = search.bestScore();
+    return best == null ? "" : ", best validation " + ScoreText.value(best);
   }
 
   private static Row row(RunView run, DatasetNames datasets, List<RunField> fields) {

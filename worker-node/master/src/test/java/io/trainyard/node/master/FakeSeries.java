@@ -4,7 +4,6 @@ import io.trainyard.contract.telemetry.MetricRange;
 import io.trainyard.contract.telemetry.SeriesPage;
 import io.trainyard.contract.telemetry.SeriesQuery;
 import io.trainyard.node.service.Series;
-import io.trainyard.system.script.events.Event.Value;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ final class FakeSeries implements Series {
   }
 
   @Override
-  public void forEachValue(SeriesQuery query, Consumer<Value> action) {
+  public void forEachValue(SeriesQuery query, Consumer<Series.Value> action) {
     throw new UnsupportedOperationException();
   }
 

@@ -127,7 +127,7 @@ class RunServiceTest {
 
     service.annotate("a", new AnnotateRequest(null, null, null, null, "thesis"));
     assertThat(ids(null, "thesis")).containsExactly("a");
-    assertThat(service.cloneRun("a", CloneRequest.NONE, null).project()).isEqualTo("thesis");
+    assertThat(service.cloneRun("a", CloneRequest.SAME, null).project()).isEqualTo("thesis");
 
     service.annotate("a", new AnnotateRequest(null, null, null, null, ""));
     assertThat(ids(null, "mnist")).containsExactly("b", "a");

@@ -87,7 +87,7 @@ class MlflowRoutesTest extends RelayFixture {
     finish(DONE);
 
     assertThat(master.config()).isEqualTo(Map.of("lr", "0.1", "tags.b", "x".repeat(50)));
-    assertThat(master.labels).isEqualTo(new RunLabels("mine", List.of("a=2"), project));
+    assertThat(master.labels).isEqualTo(new RunLabels("mine", List.of("a=2"), null));
   }
 
   @Test

@@ -77,7 +77,7 @@ final class RecordingSink implements ScriptSink {
     answer();
     RecordingSink run = training(training.number());
     if (training.tags() != null) {
-      run.labels = new RunLabels(training.name(), training.tags(), project);
+      run.labels = new RunLabels(training.name(), training.tags(), training.project());
     }
     return new Named(run.id, Objects.requireNonNullElse(run.labels.name(), "unnamed"));
   }
