@@ -60,7 +60,9 @@ def project_name(given: Any) -> str | None:
     """A name that the master accepts, so that a long one does not cost the run."""
     printable = "".join(filter(str.isprintable, "" if given is None else str(given))).strip()
     # The master counts UTF-16 units.
-    return printable.encode("utf-16-le")[: 2 * _PROJECT_LENGTH].decode("utf-16-le", "ignore") or None
+    return (
+        printable.encode("utf-16-le")[: 2 * _PROJECT_LENGTH].decode("utf-16-le", "ignore") or None
+    )
 
 
 def _folder() -> Path | None:

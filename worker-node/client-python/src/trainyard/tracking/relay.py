@@ -31,7 +31,9 @@ class Relay:
 
     cancelled = False
 
-    def __init__(self, source: str, labels: Json, messages: Messages, project: str | None = None) -> None:
+    def __init__(
+        self, source: str, labels: Json, messages: Messages, project: str | None = None
+    ) -> None:
         self._url = urlsplit(address())
         self._messages = messages
         self._sequence = 0

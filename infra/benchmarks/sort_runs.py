@@ -1,0 +1,56 @@
+"""Measures how long the master takes to sort and filter many runs of a script.
+
+It uses the Trainyard that runs. The first call adds the runs, each with 30 settings and 20 metrics.
+"""
+
+import argparse
+import random
+import statistics
+import time
+
+import httpx
+import trainyard
+
+PROJECT = "sort benchmark"
+QUERIES = [
+    {"sort": "val/metric3"},
+    {"sort": "best:val/metric7"},
+    {"sort": "setting5"},
+    {"sort": "took"},
+    {"where": "setting2=0.1..0.5"},
+    {"where": "val/metric1>0.5", "sort": "best:val/metric2"},
+]
+
+
+def add_run(number: int) -> None:
+    values = random.Random(number)
+    config = {f"setting{i}": values.random() if i < 10 else i for i in range(30)}
+    with trainyard.init(f"sorted-{number}", config, project=PROJECT, patience=600) as run:
+        for step in range(3):
+            run.log({f"val/metric{i}": values.random() for i in range(20)}, step)
+
+
+def timed(master: httpx.Client, query: dict[str, str]) -> tuple[float, int]:
+    """The seconds until the first 50 runs have arrived, and the number of matches."""
+    start = time.perf_counter()
+    answer = master.get("/api/v1/runs", params=query | {"project": PROJECT}).raise_for_status()
+    return time.perf_counter() - start, answer.json()["total"]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--runs", type=int, default=3_000)
+    wanted = parser.parse_args().runs
+    address, token = trainyard.local.find()
+    headers = {"Authorization": f"Bearer {token.read_text().strip()}"}
+    with httpx.Client(base_url=address, headers=headers, timeout=60, trust_env=False) as master:
+        for number in range(timed(master, {})[1], wanted):
+            add_run(number)
+        for query in QUERIES:
+            first, total = timed(master, query)
+            median = statistics.median(timed(master, query)[0] for _ in range(9))
+            print(f"first {first:.3f} s, median {median:.3f} s, {total:,} runs: {query}")
+
+
+if __name__ == "__main__":
+    main()
