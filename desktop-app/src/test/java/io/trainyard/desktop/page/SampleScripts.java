@@ -37,7 +37,7 @@ public final class SampleScripts {
   public static RunView run(String id, RunState state, Consumer<ObjectNode> change) {
     ScriptView script =
         new ScriptView(
-            new ScriptSpec(List.of("python", "train.py"), "laptop", null, null),
+            new ScriptSpec(List.of("python", "train.py"), "laptop", null, null, null),
             Map.of("lr", "0.1"),
             new ScriptSummary(
                 1_200, new TreeMap<>(Map.of("loss", 0.25, "val/acc", 0.875)), "loss", List.of()),

@@ -43,7 +43,7 @@ class ScriptRunsIT {
 
   @Test
   void theTrainingsOfACommandAreRunsInAGroup() {
-    var command = new ScriptSpec(List.of("python", "folds.py"), "laptop", null, null);
+    var command = new ScriptSpec(List.of("python", "folds.py"), "laptop", null, null, null);
     var request = new ScriptRequest(command, "given", List.of("mine"));
     String first = client.scripts().begin(request, UUID.randomUUID().toString()).runId();
 

@@ -125,7 +125,7 @@ final class EventImport {
 
   /** Returns empty if the run of this key was removed. */
   private Optional<RunView> begin(String key) {
-    var request = new ScriptRequest(new ScriptSpec(command, null, null, null), name, null);
+    var request = new ScriptRequest(new ScriptSpec(command, null, null, null, null), name, null);
     try {
       return Optional.of(client.scripts().begin(request, key));
     } catch (TrainyardException e) {

@@ -54,15 +54,6 @@ public record ScriptSpec(
     project = project == null ? null : RunFieldLimits.project(project);
   }
 
-  /** A script without a project. */
-  public ScriptSpec(
-      List<String> command,
-      @Nullable String computer,
-      @Nullable String commit,
-      @Nullable ScriptJob job) {
-    this(command, computer, commit, job, null);
-  }
-
   /** The default project of the scripts in a folder: its name, or null if that cannot be one. */
   public static @Nullable String projectOf(Path folder) {
     String name = Words.printable(Objects.toString(folder.getFileName(), "")).strip();

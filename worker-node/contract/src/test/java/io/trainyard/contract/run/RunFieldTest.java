@@ -83,6 +83,7 @@ class RunFieldTest {
   @ParameterizedTest
   @CsvSource({
     "lr=0.001, ab",
+    "lr==10, d",
     "lr > 1e-3, cd",
     "lr=10..0.01, cd",
     "val/f1<=50%, ad",

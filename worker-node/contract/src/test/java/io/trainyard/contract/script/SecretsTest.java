@@ -77,7 +77,7 @@ class SecretsTest {
         List.of("a --hf-token x=y --password=x&y --use-token --lr 1 --wandb-key k".split(" "));
     ScriptJob job = new ScriptJob("0".repeat(64), null, 0, null, null, Map.of("A", "private"));
 
-    ScriptSpec shown = ScriptView.of(new ScriptSpec(words, null, null, job)).spec();
+    ScriptSpec shown = ScriptView.of(new ScriptSpec(words, null, null, job, null)).spec();
 
     assertThat(String.join(" ", shown.command()))
         .isEqualTo("a --hf-token *** --password=*** --use-token --lr 1 --wandb-key ***");
@@ -89,7 +89,7 @@ class SecretsTest {
   void theTitleHasNoSecret() {
     List<String> words = List.of("sh", "-c", "HF_TOKEN=abc python a.py");
 
-    assertThat(new ScriptSpec(words, null, null, null).title()).doesNotContain("abc");
+    assertThat(new ScriptSpec(words, null, null, null, null).title()).doesNotContain("abc");
   }
 
   @Test

@@ -72,7 +72,7 @@ class CallerTest {
     RunScenario scenario = new RunScenario();
     Owner owner = scenario.worker("desk-worker-1");
     scenario.script("script", "bob", 0).opened("script", 1).claimed("script", owner);
-    ScriptSpec command = new ScriptSpec(List.of("python"), null, null, null);
+    ScriptSpec command = new ScriptSpec(List.of("python"), null, null, null, null);
     var further = new ScriptRunSpec(command, null, List.of("group=" + tagged), "bob");
     String id = TrainingIds.of(first, 2);
     scenario.script("waiting", "bob", 0).then(Submitted.of(id, further, "hash"));

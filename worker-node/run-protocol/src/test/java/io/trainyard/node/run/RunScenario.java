@@ -76,7 +76,7 @@ public final class RunScenario {
   }
 
   public static Submitted script(String runId, @Nullable ScriptJob job) {
-    ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), "laptop", null, job);
+    ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), "laptop", null, job, null);
     return Submitted.of(runId, new ScriptRunSpec(script, null, List.of(), null), "hash");
   }
 
@@ -94,7 +94,7 @@ public final class RunScenario {
 
   public static ScriptRunSpec scriptSpec(String person, int gpus) {
     ScriptJob job = new ScriptJob("0".repeat(64), null, gpus, null, null, null);
-    ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), null, null, job);
+    ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), null, null, job, null);
     return new ScriptRunSpec(script, null, List.of(), person);
   }
 

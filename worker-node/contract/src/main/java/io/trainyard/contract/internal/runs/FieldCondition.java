@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A condition on the value of a field, such as {@code >0.8}. A missing value meets only {@code !=}.
  */
 public record FieldCondition(RunField field, Predicate<Object> present, boolean acceptsMissing) {
-  private static final Pattern FORM = Pattern.compile("(<=|>=|!=|[<>=~]|)(.*)", Pattern.DOTALL);
+  private static final Pattern FORM = Pattern.compile("([<>!=]=|[<>=~]|(?!!))(.*)", Pattern.DOTALL);
 
   /**
    * Reads an operator and its operand: {@code <}, {@code <=}, {@code >}, {@code >=}, {@code =},
