@@ -91,7 +91,7 @@ public final class ResumeDialog {
         new CodeLine(texts, Words.safe(CommandWords.join(submitted))),
         further,
         startField());
-    dialog.button("script.resume.go", ButtonData.OK_DONE, new SimpleBooleanProperty(true), this::resume);
+    dialog.button("script.resume.go", ButtonData.OK_DONE, new SimpleBooleanProperty(true), this::resume).getStyleClass().add("primary");
     dialog.setOnShown(_ -> context.tasks().ui().execute(arguments::requestFocus));
   }
 

@@ -45,7 +45,7 @@ public final class ScriptDialog {
   private final TaskDialog dialog;
   private final Label where = LabelFactory.wrapped("", "field-hint");
   private final BooleanProperty nobodyAllows = new SimpleBooleanProperty();
-  private final BooleanProperty askedComputers = new SimpleBooleanProperty();
+  private final BooleanProperty idle = new SimpleBooleanProperty();
   private @Nullable ScriptComputers computers;
 
   private ScriptDialog(PageContext context, @Nullable Window over, ScriptDraft draft) {
@@ -59,9 +59,9 @@ public final class ScriptDialog {
             : texts.get("script.form.again", RunTexts.name(draft.from()));
     dialog = new TaskDialog(context, over, title);
     dialog.add(commandField(), folderField(), dataField(), gpusField());
-    BooleanBinding ready = model.ready().and(askedComputers);
+    BooleanBinding ready = model.ready().and(idle);
     dialog.button("script.form.search", ButtonData.OTHER, ready, () -> ifAllowed(this::search));
-    dialog.button("script.form.run", ButtonData.OK_DONE, ready, () -> ifAllowed(this::run));
+    dialog.button("script.form.run", ButtonData.OK_DONE, ready, () -> ifAllowed(this::run)).getStyleClass().add("primary");
     findComputers();
   }
 
@@ -116,10 +116,15 @@ public final class ScriptDialog {
     if (nobodyAllows.get() && context.usesLocalCluster()) {
       Runnable then =
           () -> {
-            findComputers();
-            action.run();
+            if (dialog.isShowing()) {
+              findComputers();
+              action.run();
+            }
           };
-      ScriptPermissionDialog.show(context, dialog.window(), /* proposeOwn= */ true, then);
+      // A double click must not ask twice, and then start two runs.
+      idle.set(false);
+      ScriptPermissionDialog.show(context, dialog.window(), /* proposeOwn= */ true, then)
+          .onEnd(() -> idle.set(true));
     } else {
       action.run();
     }
@@ -216,7 +221,7 @@ public final class ScriptDialog {
                   showComputers();
                 })
                 .onFailure(e -> where.setText(FailureMessage.of(texts, e).happened())))
-        .onEnd(() -> askedComputers.set(true));
+        .onEnd(() -> idle.set(true));
   }
 
   private void showComputers() {

@@ -10,6 +10,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.task.BlockingWork;
+import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.system.script.queue.ScriptPermission;
 import java.io.IOException;
@@ -48,11 +49,11 @@ public final class ScriptPermissionDialog {
   }
 
   /** {@code proposeOwn} ticks the user's own name; {@code then} runs after saving. */
-  public static void show(
+  public static RunningTask show(
       PageContext context, @Nullable Window over, boolean proposeOwn, Runnable then) {
     ClusterSnapshot cluster = context.snapshot();
     boolean mayList = context.isConnected() && context.access().refusal(Route.PEOPLE).isEmpty();
-    context.run(
+    return context.run(
         context.texts().get("script.allow.title"),
         _ -> situation(context, cluster, mayList),
         found -> dialog(context, over, found, proposeOwn, then).show());
