@@ -118,7 +118,7 @@ record RunFiles(
   /** No offer to open them: they may be another person's programs. */
   private void savedFiles(Path place, List<String> skipped) {
     if (skipped.isEmpty()) {
-      context.succeeded(context.texts().get("run.export.done"), place.toString());
+      context.succeeded(context.texts().get("script.saved"), place.toString());
     } else {
       context.warn(context.texts().get("script.notSaved", FileList.of(skipped)), place.toString());
     }

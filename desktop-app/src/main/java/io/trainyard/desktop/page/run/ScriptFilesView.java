@@ -86,6 +86,7 @@ final class ScriptFilesView extends BorderPane {
     }
     // Files change while the script runs.
     String selected = id.equals(runId) && previewed != null ? previewed.name() : "";
+    previewed = id.equals(runId) ? previewed : null;
     runId = id;
     long bytes = files.stream().mapToLong(ScriptFile::bytes).sum();
     total.setText(texts.get("welcome.files", files.size()) + " · " + texts.formats().bytes(bytes));

@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.script;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ErrorMark;
@@ -93,14 +94,21 @@ public final class ScriptDialog {
     new ScriptDialog(context, over, ScriptDraft.of(run)).dialog.show();
   }
 
-  /** Without the run's files or a known option, the form asks for them first. */
+  /** Without the run's files or a computer that allows it, the form asks for them first. */
   public static void search(PageContext context, @Nullable Window over, RunView run) {
     ScriptDraft draft = ScriptDraft.of(run);
-    if (draft.reusesFiles(context.snapshot().me()) && !ScriptArguments.of(draft).isEmpty()) {
-      ScriptSearchDialog.show(context, over, draft);
-    } else {
-      again(context, over, run);
-    }
+    Person me = context.snapshot().me();
+    boolean local = context.usesLocalCluster();
+    context.run(
+        context.texts().get("script.form.search"),
+        _ -> ScriptComputers.find(context, me.name(), local),
+        found -> {
+          if (draft.reusesFiles(me) && !found.names().isEmpty()) {
+            ScriptSearchDialog.show(context, over, draft);
+          } else {
+            again(context, over, run);
+          }
+        });
   }
 
   private void search() {
@@ -147,7 +155,7 @@ public final class ScriptDialog {
 
   private Node folderField() {
     Label note = LabelFactory.wrapped("", "field-hint");
-    Node row = pathRow("script.form.folder", model.folder, "", model::chooseFolder);
+    Node row = pathRow("script.form.folder", model.folder, texts.get("script.form.noneChosen"), model::chooseFolder);
     Runnable show =
         () -> {
           var problem = Optional.of(model.filesProblem.get()).filter(text -> !text.isEmpty());

@@ -76,7 +76,11 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     // The trainings of the new command form a group of their own.
     List<String> tags = new ArrayList<>(parent.annotations().tags());
     tags.remove(ScriptTraining.GROUP + parent.id());
-    var spec = new ScriptRunSpec(command == null ? script : script.edited(command), parent.annotations().name(), tags, person);
+    // With other arguments it is another experiment, which gets a name of its own.
+    var spec =
+        command == null
+            ? new ScriptRunSpec(script, parent.annotations().name(), tags, person)
+            : new ScriptRunSpec(script.edited(command), null, tags, person);
     return NewRun.of(spec, new Lineage(parent.id(), Kind.RETRY), parent.priority());
   }
 

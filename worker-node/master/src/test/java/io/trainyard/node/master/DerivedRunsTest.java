@@ -81,6 +81,18 @@ class DerivedRunsTest {
   }
 
   @Test
+  void itsPersonCanRunAScriptWithOtherArgumentsBeforeItHasEnded() {
+    Run parent = scenario.script("s", "alice", 1).run("s");
+    List<String> command = List.of("python", "train.py", "--lr", "1");
+
+    NewRun again = DerivedRuns.requeue(parent, "alice", command);
+
+    assertThat(again.spec().asScript()).isEqualTo(parent.spec().asScript().map(it -> it.withCommand(command)));
+    assertThat(again.spec().name()).isNull();
+    assertThatThrownBy(() -> DerivedRuns.requeue(parent, "bob", command)).hasMessageContaining("only alice");
+  }
+
+  @Test
   void runsDerivedFromATrialHaveTheUsualPriorityAndUseAllWorkers() {
     new SearchScenario(scenario)
         .submitted(SearchScenario.spec(SearchMethod.RANDOM, 1))
