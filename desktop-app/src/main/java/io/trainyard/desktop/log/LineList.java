@@ -34,7 +34,11 @@ public final class LineList<T> extends ListView<T> {
         copy(getSelectionModel()::isSelected);
       }
     });
-    Stream.of(ScrollEvent.SCROLL, MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_DRAGGED, KeyEvent.KEY_PRESSED)
+    Stream.of(
+            ScrollEvent.SCROLL,
+            MouseEvent.MOUSE_PRESSED,
+            MouseEvent.MOUSE_DRAGGED,
+            KeyEvent.KEY_PRESSED)
         .forEach(type -> addEventFilter(type, _ -> touched = true));
   }
 
@@ -57,7 +61,8 @@ public final class LineList<T> extends ListView<T> {
   void update(List<T> next) {
     ObservableList<T> shown = getItems();
     int top = 0;
-    if (lookup(".virtual-flow") instanceof VirtualFlow<?> flow && flow.getLastVisibleCell() != null) {
+    if (lookup(".virtual-flow") instanceof VirtualFlow<?> flow
+        && flow.getLastVisibleCell() != null) {
       top = flow.getFirstVisibleCell().getIndex();
       following = touched ? flow.getLastVisibleCell().getIndex() >= shown.size() - 1 : following;
     }
@@ -65,7 +70,9 @@ public final class LineList<T> extends ListView<T> {
     // A full log drops its oldest lines.
     int dropped = next.isEmpty() ? -1 : shown.indexOf(next.getFirst());
     int kept = shown.size() - dropped;
-    if (dropped >= 0 && kept <= next.size() && next.subList(0, kept).equals(shown.subList(dropped, shown.size()))) {
+    if (dropped >= 0
+        && kept <= next.size()
+        && next.subList(0, kept).equals(shown.subList(dropped, shown.size()))) {
       shown.remove(0, dropped);
       shown.addAll(next.subList(kept, next.size()));
     } else {

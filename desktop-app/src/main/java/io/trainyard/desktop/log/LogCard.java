@@ -77,10 +77,12 @@ public final class LogCard {
   private void build() {
     search.setPromptText(texts.get("run.log.search"));
     search.setAccessibleText(texts.get("run.log.search"));
-    search.textProperty().addListener((p, before, now) -> {
-      list.reset();
-      startSearch();
-    });
+    search
+        .textProperty()
+        .addListener((p, before, now) -> {
+          list.reset();
+          startSearch();
+        });
     copyAll.disableProperty().bind(Bindings.isEmpty(list.getItems()));
     list.sceneProperty()
         .subscribe((before, now) -> {

@@ -24,7 +24,9 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a picture, or the start of a text. It interprets nothing else: the file may be anyone's. */
+/**
+ * Shows a picture, or the start of a text. It interprets nothing else: the file may be anyone's.
+ */
 final class FilePreview extends StackPane {
   static final int MAX_TEXT_BYTES = 200_000;
   private static final int MAX_PICTURE_BYTES = 20_000_000;
@@ -57,7 +59,9 @@ final class FilePreview extends StackPane {
               Pictures.fitted(fetch(runId, file, MAX_PICTURE_BYTES))
                   .map(bytes -> new Image(new ByteArrayInputStream(bytes)))
                   .filter(image -> !image.isError()),
-          image -> image.ifPresentOrElse(it -> showPicture(it, file), () -> say("script.media.damaged")));
+          image ->
+              image.ifPresentOrElse(
+                  it -> showPicture(it, file), () -> say("script.media.damaged")));
     }
   }
 
@@ -105,7 +109,9 @@ final class FilePreview extends StackPane {
     String text = new String(start, StandardCharsets.UTF_8).replaceAll("^\\uFEFF|\\uFFFD\\z", "");
     return text.contains("\0") || text.contains("\uFFFD")
         ? List.of()
-        : text.lines().map(line -> Words.safeLine(ScriptLimits.shortened(line, MAX_COLUMNS))).toList();
+        : text.lines()
+            .map(line -> Words.safeLine(ScriptLimits.shortened(line, MAX_COLUMNS)))
+            .toList();
   }
 
   private void say(String key) {

@@ -19,7 +19,9 @@ import java.util.Objects;
 record ScriptDownloads(TrainyardClient client, String runId) {
   private static final int MAX_TRIES = 3;
 
-  /** @param skipped the names that this system refuses, or that the run no longer has */
+  /**
+   * @param skipped the names that this system refuses, or that the run no longer has
+   */
   record Saved(Path folder, List<String> skipped) {}
 
   /** Saves into a new folder, so that another person's run replaces none of the user's files. */

@@ -52,8 +52,11 @@ final class ScriptFilesView extends BorderPane {
     list.setCellFactory(_ -> new Row());
     list.getSelectionModel().selectedItemProperty().subscribe(_ -> showPreview());
     visibleProperty().subscribe(_ -> showPreview());
-    Button all = Buttons.small(texts.get("script.saveAll"), () -> saver.saveAll(getScene().getWindow()));
-    Button save = Buttons.small(texts.get("script.save"), () -> Optional.ofNullable(previewed).ifPresent(saver::save));
+    Button all =
+        Buttons.small(texts.get("script.saveAll"), () -> saver.saveAll(getScene().getWindow()));
+    Button save =
+        Buttons.small(
+            texts.get("script.save"), () -> Optional.ofNullable(previewed).ifPresent(saver::save));
     save.setId("save-file");
     VBox left = column(total, all, list);
     Nodes.fixWidth(left, LIST_WIDTH);

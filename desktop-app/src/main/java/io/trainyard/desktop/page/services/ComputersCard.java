@@ -87,12 +87,17 @@ final class ComputersCard extends TitledCard {
         Buttons.withId(
             "allow-scripts",
             texts.get("script.allow.open"),
-            () -> ScriptPermissionDialog.show(context, getScene().getWindow(), /* proposeOwn= */ false, this::poll));
+            () ->
+                ScriptPermissionDialog.show(
+                    context, getScene().getWindow(), /* proposeOwn= */ false, this::poll));
     Node elsewhere = new CodeLine(texts, "trainyard scripts allow NAME");
     Nodes.showWhile(elsewhere, allow.visibleProperty().not());
     HBox allowing =
         LabelFactory.line(
-            10, LabelFactory.wrapped(texts.get("computers.scripts.hint"), "caption"), allow, elsewhere);
+            10,
+            LabelFactory.wrapped(texts.get("computers.scripts.hint"), "caption"),
+            allow,
+            elsewhere);
     Nodes.showWhile(allowing, tiles.managedProperty().or(allow.visibleProperty()));
     getChildren().addAll(invitation, openRows, tiles, hint, allowing);
     setMinHeight(USE_PREF_SIZE);

@@ -36,7 +36,8 @@ public enum RunCommand {
     return switch (this) {
       case OPEN, EXPORT -> Route.RUN;
       case RETRY, CONTINUE, CLONE, RUN_AGAIN, SEARCH -> Route.RUN_CLONE;
-      case PAUSE, RESUME, RESUME_SCRIPT, STOP, CANCEL, STEER, EDIT, ARCHIVE, UNARCHIVE, REMOVE -> Route.RUN_REMOVE;
+      case PAUSE, RESUME, RESUME_SCRIPT, STOP, CANCEL, STEER, EDIT, ARCHIVE, UNARCHIVE, REMOVE ->
+          Route.RUN_REMOVE;
     };
   }
 
@@ -48,7 +49,8 @@ public enum RunCommand {
   }
 
   public boolean needsOneRun() {
-    return List.of(OPEN, STEER, CONTINUE, CLONE, EDIT, RESUME_SCRIPT, RUN_AGAIN, SEARCH).contains(this);
+    return List.of(OPEN, STEER, CONTINUE, CLONE, EDIT, RESUME_SCRIPT, RUN_AGAIN, SEARCH)
+        .contains(this);
   }
 
   /**

@@ -73,7 +73,10 @@ public final class ResumeDialog {
   /** The window never runs a command that has come from the cluster. */
   private void showCommand() {
     String command =
-        "trainyard run --resume " + run.runId() + " -- " + CommandWords.join(script.spec().command());
+        "trainyard run --resume "
+            + run.runId()
+            + " -- "
+            + CommandWords.join(script.spec().command());
     dialog.add(
         LabelFactory.wrapped(texts.get("script.resume.local"), "muted"),
         new CodeLine(texts, Words.safe(command)));
@@ -84,14 +87,19 @@ public final class ResumeDialog {
     List<String> submitted = all.subList(0, all.size() - script.addedArguments().size());
     arguments.setText(CommandWords.join(script.addedArguments()));
     arguments.getStyleClass().add("mono");
-    var further = new FormField("resume-arguments", texts.get("script.resume.arguments"), arguments);
+    var further =
+        new FormField("resume-arguments", texts.get("script.resume.arguments"), arguments);
     further.show(Optional.empty(), texts.get("script.resume.arguments.hint"));
     dialog.add(
         LabelFactory.wrapped(texts.get("script.resume.text"), "muted"),
         new CodeLine(texts, Words.safe(CommandWords.join(submitted))),
         further,
         startField());
-    dialog.button("script.resume.go", ButtonData.OK_DONE, new SimpleBooleanProperty(true), this::resume).getStyleClass().add("primary");
+    dialog
+        .button(
+            "script.resume.go", ButtonData.OK_DONE, new SimpleBooleanProperty(true), this::resume)
+        .getStyleClass()
+        .add("primary");
     dialog.setOnShown(_ -> context.tasks().ui().execute(arguments::requestFocus));
   }
 
@@ -112,7 +120,9 @@ public final class ResumeDialog {
         chosen.files().stream().filter(file -> !file.describesRun()).map(ScriptFile::name).toList();
     boolean dropsOldest =
         chosen.attempt() == null && script.earlier().size() == Resumption.MAX_EARLIER;
-    return (names.isEmpty() ? texts.get("script.resume.noFiles") : ScriptViewModel.some(names, MAX_NAMED))
+    return (names.isEmpty()
+            ? texts.get("script.resume.noFiles")
+            : ScriptViewModel.some(names, MAX_NAMED))
         + (dropsOldest
             ? "\n" + texts.get("script.resume.drops", script.earlier().getFirst().attempt())
             : "");
@@ -122,7 +132,8 @@ public final class ResumeDialog {
     List<String> words = CommandWords.split(arguments.getText());
     // Unchanged arguments keep their secrets.
     var request =
-        new ResumeRequest(words.equals(script.addedArguments()) ? null : words, start.getValue().attempt());
+        new ResumeRequest(
+            words.equals(script.addedArguments()) ? null : words, start.getValue().attempt());
     dialog.submit(progress -> send(request, progress), context::openNewRun);
   }
 

@@ -28,7 +28,8 @@ public final class ScriptArguments {
   private static final Pattern FLAG =
       Pattern.compile("store_(true|false|const)|BooleanOptional|is_flag|[\"'](count|version)[\"']");
   private static final Pattern DEFAULT =
-      Pattern.compile("\\bdefault\\s*=\\s*(?:[\"']([^\"'\\n]*)[\"']|(-?[\\d.][\\d._e+-]*))\\s*[,)]");
+      Pattern.compile(
+          "\\bdefault\\s*=\\s*(?:[\"']([^\"'\\n]*)[\"']|(-?[\\d.][\\d._e+-]*))\\s*[,)]");
   private static final Pattern OPTION = Pattern.compile("--?[a-zA-Z][\\w.-]*");
 
   /** The options of the scripts that this window has sent, by archive: none can be downloaded. */
@@ -48,7 +49,8 @@ public final class ScriptArguments {
     SENT.put(job.folder(), declared(source(draft)).toList());
   }
 
-  private static List<ScriptArgument> merged(Stream<ScriptArgument> declared, List<String> command) {
+  private static List<ScriptArgument> merged(
+      Stream<ScriptArgument> declared, List<String> command) {
     Map<String, ScriptArgument> found = new LinkedHashMap<>();
     Stream.concat(declared, given(command)).forEach(it -> found.put(it.option(), it));
     return List.copyOf(found.values());

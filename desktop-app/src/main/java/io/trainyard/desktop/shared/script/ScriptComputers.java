@@ -15,7 +15,8 @@ import java.util.List;
  */
 record ScriptComputers(List<String> names, int mostGpus) {
   /** Blocks. */
-  static ScriptComputers find(PageContext context, String person, boolean local) throws IOException {
+  static ScriptComputers find(PageContext context, String person, boolean local)
+      throws IOException {
     List<String> names = new ArrayList<>();
     int gpus = 0;
     for (ComputerView computer : context.clusterApi().computers()) {

@@ -62,7 +62,10 @@ public final class ScriptDialog {
     dialog.add(commandField(), folderField(), dataField(), gpusField());
     BooleanBinding ready = model.ready().and(idle);
     dialog.button("script.form.search", ButtonData.OTHER, ready, () -> ifAllowed(this::search));
-    dialog.button("script.form.run", ButtonData.OK_DONE, ready, () -> ifAllowed(this::run)).getStyleClass().add("primary");
+    dialog
+        .button("script.form.run", ButtonData.OK_DONE, ready, () -> ifAllowed(this::run))
+        .getStyleClass()
+        .add("primary");
     findComputers();
   }
 
@@ -79,7 +82,8 @@ public final class ScriptDialog {
                   dialog.close();
                   asData.run();
                 };
-            dialog.button("script.form.asData", ButtonData.LEFT, new SimpleBooleanProperty(true), instead);
+            dialog.button(
+                "script.form.asData", ButtonData.LEFT, new SimpleBooleanProperty(true), instead);
           }
           dialog.show();
         };
@@ -144,18 +148,27 @@ public final class ScriptDialog {
     line.getStyleClass().add("mono");
     FormField field = new FormField("script-command", texts.get("script.form.command"), line);
     Stream.of(model.command, model.options, model.filesNote)
-        .forEach(part -> part.subscribe(_ -> field.show(model.commandProblem(), model.options.get())));
+        .forEach(
+            part -> part.subscribe(_ -> field.show(model.commandProblem(), model.options.get())));
     dialog.setOnShown(_ ->
-        context.tasks().ui().execute(() -> {
-          line.requestFocus();
-          line.end();
-        }));
+        context
+            .tasks()
+            .ui()
+            .execute(() -> {
+              line.requestFocus();
+              line.end();
+            }));
     return field;
   }
 
   private Node folderField() {
     Label note = LabelFactory.wrapped("", "field-hint");
-    Node row = pathRow("script.form.folder", model.folder, texts.get("script.form.noneChosen"), model::chooseFolder);
+    Node row =
+        pathRow(
+            "script.form.folder",
+            model.folder,
+            texts.get("script.form.noneChosen"),
+            model::chooseFolder);
     Runnable show =
         () -> {
           var problem = Optional.of(model.filesProblem.get()).filter(text -> !text.isEmpty());
@@ -236,7 +249,8 @@ public final class ScriptDialog {
     if (computers == null) {
       return;
     } else if (computers.names().isEmpty()) {
-      where.setText(texts.get(context.usesLocalCluster() ? "script.form.ask" : "script.form.waits"));
+      where.setText(
+          texts.get(context.usesLocalCluster() ? "script.form.ask" : "script.form.waits"));
     } else if (model.gpus.get() > computers.mostGpus()) {
       where.setText(texts.get("script.form.fewGpus", computers.mostGpus()));
     } else {

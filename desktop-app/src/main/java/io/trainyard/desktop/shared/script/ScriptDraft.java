@@ -30,7 +30,8 @@ public record ScriptDraft(
 
   static ScriptDraft of(RunView run) {
     ScriptSpec spec = Objects.requireNonNull(run.script()).spec();
-    return new ScriptDraft(null, run, spec.command(), null, spec.job() == null ? 0 : spec.job().gpus(), null);
+    return new ScriptDraft(
+        null, run, spec.command(), null, spec.job() == null ? 0 : spec.job().gpus(), null);
   }
 
   /** Whether the cluster has the files of {@code from}, and lets this person use them. */

@@ -74,13 +74,18 @@ public final class ScriptPermissionDialog {
   }
 
   private static TaskDialog dialog(
-      PageContext context, @Nullable Window over, Situation found, boolean proposeOwn, Runnable then) {
+      PageContext context,
+      @Nullable Window over,
+      Situation found,
+      boolean proposeOwn,
+      Runnable then) {
     Translations texts = context.texts();
     TaskDialog dialog = new TaskDialog(context, over, texts.get("script.allow.title"));
     Map<String, CheckBox> boxes = new LinkedHashMap<>();
     for (String name : found.people()) {
       boolean own = name.equals(context.snapshot().me().name());
-      CheckBox box = new CheckBox(texts.get(own ? "script.allow.own" : "script.allow.of", Words.safe(name)));
+      CheckBox box =
+          new CheckBox(texts.get(own ? "script.allow.own" : "script.allow.of", Words.safe(name)));
       box.setMnemonicParsing(false);
       box.setSelected(found.allowed().contains(name) || (own && proposeOwn));
       boxes.put(name, box);
@@ -93,12 +98,15 @@ public final class ScriptPermissionDialog {
             texts.get(key),
             texts.get(key + ".text")),
         new FlowPane(20, 10, boxes.values().toArray(Node[]::new)),
-        LabelFactory.wrapped(texts.get(lost ? "script.allow.lost" : "script.allow.hint"), "field-hint"));
+        LabelFactory.wrapped(
+            texts.get(lost ? "script.allow.lost" : "script.allow.hint"), "field-hint"));
     Runnable save =
         () -> {
           ScriptPermission next =
-              found.answered(boxes.keySet().stream().filter(it -> boxes.get(it).isSelected()).toList());
-          dialog.submit(BlockingWork.of(() -> context.computer().saveScripts(next)), _ -> then.run());
+              found.answered(
+                  boxes.keySet().stream().filter(it -> boxes.get(it).isSelected()).toList());
+          dialog.submit(
+              BlockingWork.of(() -> context.computer().saveScripts(next)), _ -> then.run());
         };
     dialog.button("script.allow.save", ButtonData.OK_DONE, new SimpleBooleanProperty(true), save);
     ConfirmationDialogs.preferNo(dialog);

@@ -32,7 +32,8 @@ public final class ScriptSender {
             context.client().scripts().storeArchive(sha256, zip, progress(context, say)).id();
     LocalComputer local = context.computer();
     // The form has shown what is sent, in the user's language.
-    ScriptSpec spec = draft.upload().send(local.environment(), local.home().folder(), store, _ -> {});
+    ScriptSpec spec =
+        draft.upload().send(local.environment(), local.home().folder(), store, _ -> {});
     ScriptArguments.remember(Objects.requireNonNull(spec.job()), draft);
     return new ScriptRequest(spec, null, null);
   }

@@ -104,7 +104,8 @@ final class ScriptViewModel {
     // The script itself; a later word may name a file that it is to write.
     return ScriptArguments.file(words.stream().limit(2).toList())
         .filter(name -> !new File(name).isAbsolute())
-        .filter(name -> sent != null && !sent.has(name.replace('\\', '/').replaceFirst("^\\./", "")))
+        .filter(
+            name -> sent != null && !sent.has(name.replace('\\', '/').replaceFirst("^\\./", "")))
         .map(name -> texts.get("script.form.missing", name));
   }
 
@@ -137,7 +138,8 @@ final class ScriptViewModel {
     SentFolder script = found.contents().script();
     sent = script;
     showOptions(found.options());
-    String python = script.has("requirements.txt") ? "script.form.requirements" : "script.form.python";
+    String python =
+        script.has("requirements.txt") ? "script.form.requirements" : "script.form.python";
     filesNote.set(summary(script) + "\n" + texts.get(python) + lostVariables());
     SentFolder files = found.contents().data();
     if (files != null) {
@@ -163,7 +165,9 @@ final class ScriptViewModel {
 
   private void showOptions(List<ScriptArgument> found) {
     List<String> all =
-        found.stream().map(it -> it.option() + (it.value() == null ? "" : " " + it.value())).toList();
+        found.stream()
+            .map(it -> it.option() + (it.value() == null ? "" : " " + it.value()))
+            .toList();
     options.set(all.isEmpty() ? "" : texts.get("script.form.options", some(all, 2 * MAX_NAMED)));
   }
 

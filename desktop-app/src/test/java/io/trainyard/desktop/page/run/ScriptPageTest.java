@@ -182,10 +182,18 @@ class ScriptPageTest {
             SampleScripts.run(
                 "s",
                 RunState.RUNNING,
-                json -> json.withArray("/script/files").addPOJO(new ScriptFile("out/a.pt", versions.next(), 3))));
+                json ->
+                    json.withArray("/script/files")
+                        .addPOJO(new ScriptFile("out/a.pt", versions.next(), 3))));
     Files.createDirectory(folder.resolve("train"));
 
-    window.context(cluster, folder).run("", progress -> new ScriptDownloads(master.client(), "s").saveAll(folder, "train", progress), _ -> {});
+    window
+        .context(cluster, folder)
+        .run(
+            "",
+            progress ->
+                new ScriptDownloads(master.client(), "s").saveAll(folder, "train", progress),
+            _ -> {});
     window.tasks().doAll();
 
     assertThat(folder.resolve("train-2/out/a.pt")).hasBinaryContent(weights);
@@ -195,7 +203,8 @@ class ScriptPageTest {
   void onlyTextHasLinesInThePreviewEvenIfItsLastCharacterIsCut() {
     byte[] text = "a\n\tb€".getBytes(StandardCharsets.UTF_8);
 
-    assertThat(FilePreview.lines(Arrays.copyOf(text, text.length - 1))).containsExactly("a", "        b");
+    assertThat(FilePreview.lines(Arrays.copyOf(text, text.length - 1)))
+        .containsExactly("a", "        b");
     assertThat(FilePreview.lines(new byte[] {(byte) 0x80, 2, 'a'})).isEmpty();
     assertThat(FilePreview.lines(new byte[] {'P', 'K', 0})).isEmpty();
   }

@@ -83,7 +83,8 @@ class ListedScriptsTest {
 
     assertThat(commands(SCRIPT)).containsExactly("OPEN", "CANCEL", "RUN_AGAIN", "SEARCH", "EDIT");
     assertThat(commands(SampleScripts.run("s", RunState.FAILED)))
-        .containsExactly("OPEN", "RESUME_SCRIPT", "RUN_AGAIN", "SEARCH", "EDIT", "ARCHIVE", "EXPORT", "REMOVE");
+        .containsExactly(
+            "OPEN", "RESUME_SCRIPT", "RUN_AGAIN", "SEARCH", "EDIT", "ARCHIVE", "EXPORT", "REMOVE");
     assertThat(commands(queued)).contains("RUN_AGAIN").doesNotContain("RETRY");
   }
 

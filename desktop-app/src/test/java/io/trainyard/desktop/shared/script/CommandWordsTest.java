@@ -26,6 +26,9 @@ class CommandWordsTest {
   }
 
   private static String word(Random random) {
-    return random.ints(random.nextInt(6), 0, 7).mapToObj(i -> "a \"'\\\tü".substring(i, i + 1)).collect(Collectors.joining());
+    return random
+        .ints(random.nextInt(6), 0, 7)
+        .mapToObj(i -> "a \"'\\\tü".substring(i, i + 1))
+        .collect(Collectors.joining());
   }
 }

@@ -62,7 +62,8 @@ class ScriptFormTest {
     ScriptViewModel form = form(write("Downloads/train.py", ""));
 
     assertThat(form.filesNote.get()).contains("1 file is sent");
-    assertThat(DroppedScript.isCatchAll(Path.of(System.getProperty("user.home")).toRealPath())).isTrue();
+    assertThat(DroppedScript.isCatchAll(Path.of(System.getProperty("user.home")).toRealPath()))
+        .isTrue();
   }
 
   @Test
@@ -111,10 +112,14 @@ class ScriptFormTest {
     var lost = new ScriptPermissionDialog.Situation(before, false, Set.of());
     LocalComputer computer = FakeWindow.computer(home);
 
-    computer.saveScripts(new ScriptPermissionDialog.Situation(before, true, Set.of()).answered(List.of("host", "ann")));
+    computer.saveScripts(
+        new ScriptPermissionDialog.Situation(before, true, Set.of())
+            .answered(List.of("host", "ann")));
 
-    assertThat(computer.scripts()).isEqualTo(new ScriptPermission(List.of("ann", "host"), true, List.of(read)));
+    assertThat(computer.scripts())
+        .isEqualTo(new ScriptPermission(List.of("ann", "host"), true, List.of(read)));
     assertThat(lost.allowed()).isEmpty();
-    assertThat(lost.answered(List.of("bob"))).isEqualTo(new ScriptPermission(List.of("bob"), false, List.of()));
+    assertThat(lost.answered(List.of("bob")))
+        .isEqualTo(new ScriptPermission(List.of("bob"), false, List.of()));
   }
 }

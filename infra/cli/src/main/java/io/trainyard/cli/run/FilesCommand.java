@@ -77,7 +77,8 @@ public final class FilesCommand extends ClusterCommand {
     }
     Path folder = Objects.requireNonNullElse(output, Path.of("."));
     files.forEach(file ->
-        SavedFiles.target(folder, file.name(), List.of()).ifPresent(it -> OutputFile.check(it, force)));
+        SavedFiles.target(folder, file.name(), List.of())
+            .ifPresent(it -> OutputFile.check(it, force)));
     List<ScriptFile> saved = save(context, id, files, folder, !json);
     int code =
         answer(

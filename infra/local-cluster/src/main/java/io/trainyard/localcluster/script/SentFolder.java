@@ -78,7 +78,10 @@ public final class SentFolder {
     /** Data is what git usually ignores. */
     static Rules ofData() {
       return new Rules(
-          ScriptLimits.MAX_DATA_BYTES, "Let the script download larger data itself.", null, _ -> false);
+          ScriptLimits.MAX_DATA_BYTES,
+          "Let the script download larger data itself.",
+          null,
+          _ -> false);
     }
   }
 
@@ -86,7 +89,8 @@ public final class SentFolder {
     this.root = root;
     this.rules = rules;
     if (holdsKeys(root) || holdsKeys(root.toRealPath())) {
-      throw new NotSentException(Why.KEYS, root, "Nothing was sent, because " + root + " is a place for keys.");
+      throw new NotSentException(
+          Why.KEYS, root, "Nothing was sent, because " + root + " is a place for keys.");
     }
     addContent(root, false);
   }
@@ -193,7 +197,10 @@ public final class SentFolder {
     List<String> all = new ArrayList<>();
     all.add(
         "%s has %s to send (%s)."
-            .formatted(root, ENGLISH.integer(files) + (files == 1 ? " file" : " files"), ENGLISH.bytes(bytes)));
+            .formatted(
+                root,
+                ENGLISH.integer(files) + (files == 1 ? " file" : " files"),
+                ENGLISH.bytes(bytes)));
     if (ignored.contains(root)) {
       all.add("Git ignores this whole folder. It is sent, without what other patterns name.");
     }
@@ -232,6 +239,9 @@ public final class SentFolder {
   }
 
   private static NotSentException unreadable(AccessDeniedException e) {
-    return new NotSentException(Why.UNREADABLE, e.getFile(), "Nothing was queued, because " + e.getFile() + " cannot be read.");
+    return new NotSentException(
+        Why.UNREADABLE,
+        e.getFile(),
+        "Nothing was queued, because " + e.getFile() + " cannot be read.");
   }
 }

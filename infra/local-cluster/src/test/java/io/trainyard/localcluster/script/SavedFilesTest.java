@@ -18,7 +18,6 @@ class SavedFilesTest {
 
     assertThat(SavedFiles.target(folder, "same.pt", List.of(saved))).isEmpty();
     assertThat(SavedFiles.target(folder, "a\0", List.of(saved))).isEmpty();
-    assertThat(SavedFiles.target(folder, "b.pt", List.of(saved)))
-        .contains(folder.resolve("b.pt"));
+    assertThat(SavedFiles.target(folder, "b.pt", List.of(saved))).contains(folder.resolve("b.pt"));
   }
 }

@@ -55,7 +55,8 @@ class SentFolderTest {
   void withoutGitNothingIsSentThatItMightIgnore() throws IOException {
     write(".gitignore");
 
-    assertThatThrownBy(() -> new SentFolder(folder, SentFolder.Rules.ofScript(Map.of(), _ -> false)))
+    assertThatThrownBy(
+            () -> new SentFolder(folder, SentFolder.Rules.ofScript(Map.of(), _ -> false)))
         .hasMessageContaining("Install git");
   }
 
@@ -106,7 +107,8 @@ class SentFolderTest {
             new ProcessBuilder("git", "init", folder.toString()), Duration.ofMinutes(1));
 
     assertThat(
-            new SentFolder(folder.resolve(place), SentFolder.Rules.ofScript(System.getenv(), _ -> false))
+            new SentFolder(
+                    folder.resolve(place), SentFolder.Rules.ofScript(System.getenv(), _ -> false))
                 .sentences())
         .contains("Left out, as what git ignores: own.txt, secrets.yaml")
         .anyMatch(sentence -> sentence.startsWith("Git ignores this whole folder"));

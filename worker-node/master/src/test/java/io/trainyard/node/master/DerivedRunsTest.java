@@ -87,9 +87,11 @@ class DerivedRunsTest {
 
     NewRun again = DerivedRuns.requeue(parent, "alice", command);
 
-    assertThat(again.spec().asScript()).isEqualTo(parent.spec().asScript().map(it -> it.withCommand(command)));
+    assertThat(again.spec().asScript())
+        .isEqualTo(parent.spec().asScript().map(it -> it.withCommand(command)));
     assertThat(again.spec().name()).isNull();
-    assertThatThrownBy(() -> DerivedRuns.requeue(parent, "bob", command)).hasMessageContaining("only alice");
+    assertThatThrownBy(() -> DerivedRuns.requeue(parent, "bob", command))
+        .hasMessageContaining("only alice");
   }
 
   @Test
@@ -126,7 +128,9 @@ class DerivedRunsTest {
                 search.minutes(),
                 search.run().training().withChoice(weaker.choice()),
                 search.datasetId(),
-                search.priority(), null, null))
+                search.priority(),
+                null,
+                null))
         .runningTrial()
         .succeeded(1, 0.9);
 
