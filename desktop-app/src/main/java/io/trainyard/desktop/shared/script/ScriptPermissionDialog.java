@@ -104,7 +104,10 @@ public final class ScriptPermissionDialog {
         () -> {
           ScriptPermission next =
               found.answered(
-                  boxes.keySet().stream().filter(it -> boxes.get(it).isSelected()).toList());
+                  boxes.entrySet().stream()
+                      .filter(box -> box.getValue().isSelected())
+                      .map(Map.Entry::getKey)
+                      .toList());
           dialog.submit(
               BlockingWork.of(() -> context.computer().saveScripts(next)), _ -> then.run());
         };

@@ -97,7 +97,7 @@ public record ScriptSpec(
                 .filter(at -> withWordBefore(masked, at).equals(pair))
                 .findFirst()
                 .orElseThrow(ScriptSpec::movedSecret);
-        unused.remove(origin);
+        unused.removeIf(origin::equals);
         words.set(i, command.get(origin));
       }
     }
