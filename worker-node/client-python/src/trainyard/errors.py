@@ -7,6 +7,9 @@ class TrainyardError(Exception):
     status = 0
     """That of the HTTP answer, if there was one."""
 
+    reason: str | None = None
+    """The code that says more exactly why, if the answer has one."""
+
     def __init__(self, code: str, detail: str, field: str | None = None) -> None:
         super().__init__(code, detail, field)
         self.code = code

@@ -191,7 +191,9 @@ def _refusal(answer: httpx.Response) -> TrainyardError:
     if answer.headers.get("Content-Type", "").startswith("application/problem+json"):
         problem = answer.json()
         kind = AccessError if problem["code"] in ("FORBIDDEN", "UNAUTHORIZED") else TrainyardError
-        return kind(problem["code"], problem["detail"], problem.get("field"))
+        refusal = kind(problem["code"], problem["detail"], problem.get("field"))
+        refusal.reason = problem.get("codedReason", {}).get("code")
+        return refusal
     code = "MASTER_UNAVAILABLE" if answer.is_server_error else "INVALID_REQUEST"
     status = answer.status_code
     if status in _PROXY_REASONS:

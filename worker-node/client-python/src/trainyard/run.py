@@ -1,6 +1,7 @@
 """One training."""
 
 import re
+import time
 import warnings
 from collections.abc import Iterator
 from pathlib import Path
@@ -45,18 +46,20 @@ class Run:
             raise RunFailedError(error["code"], error["message"])
         return None if "script" in ended else Model(self._rest, self.id)
 
-    def metrics(self, per: str = "epoch") -> pd.DataFrame:
+    def metrics(self, per: str = "epoch", *, attempt: int | None = None) -> pd.DataFrame:
         """The loss, score and speed of each "epoch", or of each reported "iteration".
 
         For a script, it is the `name`, `step` and `value` of up to 1,000 logged values for each
-        name, among them the extremes, or with "iteration" of all that was logged.
+        name, among them the extremes, or with "iteration" of all that was logged. With `attempt`,
+        it is all that this attempt has logged, also what a resume has replaced.
         """
         if per not in ("epoch", "iteration"):
             raise ValueError(f'per must be "epoch" or "iteration", not {per!r}.')
         if "script" in self.details():
-            return self._series() if per == "epoch" else self._points()
+            return self._series() if per == "epoch" and attempt is None else self._points(attempt)
         # All epochs come with any number of points.
-        history = self._rest.get(f"{self._route}/metrics", points=10 if per == "epoch" else None)
+        points = 10 if per == "epoch" and attempt is None else None
+        history = self._rest.get(f"{self._route}/metrics", points=points, attempt=attempt)
         rows = [metric for metric in history["metrics"] if metric.pop("type") == per]
         for row in rows:
             # As columns they would be almost empty; `network` has them.
@@ -92,8 +95,21 @@ class Run:
     def pause(self) -> None:
         self._rest.send("POST", f"{self._route}/pause")
 
-    def resume(self) -> None:
-        self._rest.send("POST", f"{self._route}/resume")
+    def resume(self, *arguments: object, from_attempt: int | None = None) -> None:
+        """Resumes a paused run, or starts a queued script that has ended again with its files.
+
+        `arguments` are added to the script's command. `from_attempt` goes back to the files and
+        the curve of an earlier attempt.
+        """
+        body = {"arguments": [str(it) for it in arguments] or None, "fromAttempt": from_attempt}
+        while True:
+            try:
+                self._rest.create(f"{self._route}/resume", body)
+                return
+            except TrainyardError as error:
+                if error.reason != "SCRIPT_FILES_ARRIVING":
+                    raise
+                time.sleep(0.5)
 
     def stop(self) -> None:
         """End the training now and keep the model, which `wait()` then returns."""
@@ -114,10 +130,10 @@ class Run:
         ]
         return pd.DataFrame(rows, columns=["name", "step", "value"])
 
-    def _points(self) -> pd.DataFrame:
+    def _points(self, attempt: int | None) -> pd.DataFrame:
         rows = [
             (name, point["step"], float(value), point["at"])
-            for metric in self._rest.get(f"{self._route}/metrics")["metrics"]
+            for metric in self._rest.get(f"{self._route}/metrics", attempt=attempt)["metrics"]
             for point in metric.get("script", {}).get("points", ())
             for name, value in point["values"].items()
         ]

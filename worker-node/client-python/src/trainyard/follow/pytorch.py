@@ -124,7 +124,8 @@ class _Follower:
         self.unstepped.clear()
 
     def _has_logged(self) -> bool:
-        return bool(self.training and any(it.step for it in self.training.curves.values()))
+        curves = self.training.curves.values() if self.training else ()
+        return any(it.step > it.training.first_step for it in curves)
 
     def _adopt(self) -> None:
         """Optimizers of a new model begin a new training, once the previous one has stepped."""

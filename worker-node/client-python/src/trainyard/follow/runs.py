@@ -30,6 +30,7 @@ def begin(source: str, labels: Json, project: str | None = None) -> ScriptRun | 
     run = ScriptRun()
     relay = Relay(source, labels, messages, project)
     run._begin(relay, patience=2)
+    run._continue_after(relay.steps)
     if earlier := _latest.get(source):
         # An error at the end of the script belongs to its last training.
         endings.remove(earlier._finish)

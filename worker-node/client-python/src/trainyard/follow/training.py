@@ -46,7 +46,8 @@ class Training:
         self._optimizers: weakref.WeakSet[Any] = weakref.WeakSet()
         self._clock: Curve | None = None
         self._began = time.time()
-        self._mark = (self._began, 0, Training.waited)
+        self.first_step = run._first_automatic_step
+        self._mark = (self._began, self.first_step, Training.waited)
         run._recorder.add_settings(values.settings(arguments.settings(), run._messages.say))
 
     def has(self, parameters: set[int]) -> bool:
@@ -61,7 +62,7 @@ class Training:
         return self.curves.keys() == {""} and (owner in self._optimizers or owner in self.roots)
 
     def curve(self, name: str) -> Curve:
-        return self.curves.setdefault(name, Curve(self, name and f"/{name}"))
+        return self.curves.setdefault(name, Curve(self, name and f"/{name}", self.first_step))
 
     def adopt(self, optimizers: list[Any], roots: list[nn.Module]) -> dict[Any, Curve]:
         """A later optimizer of the same model, as after unfreezing, continues the curve."""

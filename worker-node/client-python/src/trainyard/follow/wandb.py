@@ -107,7 +107,7 @@ def _has_account(given: Any) -> bool:
 
 def _begin(theirs: Any, name: str | None, project: str | None) -> None:
     if run := runs.begin("wandb", {"name": name, "tags": list(theirs.tags or ())}, project):
-        _copies[id(theirs)] = _Copy(run, theirs.step)
+        _copies[id(theirs)] = _Copy(run, theirs.step or run._step + 1)
         _configured(theirs)
 
 

@@ -47,6 +47,13 @@ class Delivery:
     def id(self) -> str | None:
         return self.sender.run.get("runId")
 
+    def earlier_steps(self, patience: float) -> Json:
+        """Waits for the highest steps of the run that this script continues."""
+        if not self._begun.wait(patience):
+            self._messages.say("The last step of the run is unknown, so pass step to each log.")
+        steps: Json = self.sender.run.get("script", {}).get("resumed", {}).get("steps", {})
+        return steps
+
     def append(self, fields: str) -> None:
         self._spool.append(fields)
         self._due.set()
@@ -144,7 +151,7 @@ class Delivery:
                     self._deliver(spool, rest)
                 except Exception as error:
                     if isinstance(error, TrainyardError) and error.code == "IDEMPOTENCY_CONFLICT":
-                        # Its run was removed.
+                        # Its run was removed, or has been resumed again.
                         spool.remove()
                     else:
                         self._messages.say(f"An earlier run stays in {spool.folder}: {error}")

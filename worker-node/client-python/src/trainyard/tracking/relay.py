@@ -46,6 +46,7 @@ class Relay:
             messages.say(f"The run gets neither its name nor its tags: {error}")
         self._run = f"runs/{run['runId']}/"
         self.id: str | None = run.get("id")
+        self.steps: Json = run.get("steps", {})
 
     def append(self, fields: str) -> None:
         """A batch that is repeated after an OSError has the same number, so it counts once."""

@@ -31,6 +31,7 @@ class ScriptRun:
         self._output: Output | None = None
         self._watcher: Any = None
         self._step = -1
+        self._first_automatic_step = 0
         self._patience = 0.0
 
     def __enter__(self) -> ScriptRun:
@@ -117,6 +118,11 @@ class ScriptRun:
         self._recorder = Recorder(outlet, self._messages)
         self._process = os.getpid()
         endings.add(self._finish)
+
+    def _continue_after(self, steps: Json) -> None:
+        """Steps that are counted from 0 again would replace the curves of a resumed run."""
+        self._step = steps.get("own", -1)
+        self._first_automatic_step = max(0, steps.get("automatic", 0))
 
     def _keep_output(self) -> None:
         self._output = Output(self._recorder.add)

@@ -15,6 +15,7 @@ from .spool import Spool
 _HEARTBEAT_SECONDS = 3
 _TIMEOUT = httpx.Timeout(30, connect=5)
 _UPLOAD_TIMEOUT = httpx.Timeout(1800, connect=5, write=60)
+_CANNOT_RESUME = ("RUN_NOT_FOUND", "ILLEGAL_TRANSITION", "INVALID_REQUEST")
 _JSON = {"Content-Type": "application/json"}
 
 
@@ -32,6 +33,7 @@ class Sender:
         self._stored = 0
         self._faulty: Path | None = None
         self._heartbeat = 0.0
+        self._attempt: Json = {}
         self.run: Json = {}
         self.has_begun = self.done = False
 
@@ -70,14 +72,27 @@ class Sender:
         return True
 
     def _begin(self, rest: Rest) -> Json:
-        def send(body: Json) -> Json:
+        def send(body: Json, **query: str) -> Json:
             key = {"Idempotency-Key": self._spool.folder.name}
             run: Json = rest.send(
-                "POST", path("scripts"), json=body, headers=key, timeout=_TIMEOUT
+                "POST", path("scripts"), json=body, params=query, headers=key, timeout=_TIMEOUT
             ).json()
             return run
 
         request = self._spool.read("begin") or {"script": {"command": ["python"]}}
+        if resume := request.pop("resume", None):
+            try:
+                run = send({"script": request["script"]}, run=resume)
+            except TrainyardError as error:
+                if error.code not in _CANNOT_RESUME or self._attempt:
+                    raise
+                self._spool.write("begin", request)
+                self._messages.say(f"A new run begins instead of {resume}: {error.detail}")
+            else:
+                self._attempt = {"attempt": run["attempt"]}
+                # A name, or "last", may mean another run by the time that this is sent again.
+                self._spool.write("begin", request | {"resume": run["runId"]})
+                return run
         try:
             return send(request)
         except TrainyardError as error:
@@ -119,6 +134,7 @@ class Sender:
         """None if the master refuses it for good."""
         target = path("runs", self.run["runId"], route)
         request.setdefault("timeout", _TIMEOUT)
+        request["params"] = request.get("params", {}) | self._attempt
         try:
             answer: Json = rest.send(method, target, **request).json()
         except TrainyardError as error:

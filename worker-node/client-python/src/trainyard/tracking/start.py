@@ -22,6 +22,7 @@ def init(
     tags: Iterable[str] = (),
     *,
     project: str | None = None,
+    resume: str | None = None,
     address: str | None = None,
     token: str | None = None,
     patience: float = 10,
@@ -32,6 +33,9 @@ def init(
     default the name of the script's folder. `address` and `token` are those of `connect`. At the
     end, the script waits until all is sent, or until the cluster has been away for `patience`
     seconds. Never raises.
+
+    `resume` is the id or the name of a run of yours that has ended. The script continues it, and
+    waits up to `patience` seconds to learn its last step. If that is refused, it begins a new run.
     """
     run = ScriptRun()
     if not origin.reports():
@@ -43,10 +47,18 @@ def init(
             "tags": [values.text(tag, 1000) for tag in words if tag is not None],
         }
         if relay.address():
-            run._begin(relay.Relay("init", labels, run._messages, project), float(patience))
+            outlet = relay.Relay("init", labels, run._messages, project)
+            run._begin(outlet, float(patience))
+            run._continue_after(outlet.steps)
+            if resume is not None and max(outlet.steps.values(), default=-1) < 0:
+                run._messages.say("resume is ignored here. Use `trainyard run --resume RUN`.")
         else:
             request = {"script": origin.script(origin.project_name(project))} | labels
-            run._begin(_delivery(request, address, token, run._messages), float(patience))
+            request |= {} if resume is None else {"resume": str(resume)}
+            delivery = _delivery(request, address, token, run._messages)
+            run._begin(delivery, float(patience))
+            if resume is not None:
+                run._continue_after(delivery.earlier_steps(float(patience)))
             run._keep_output()
         endings.catch_termination()
         run.update_config({} if config is None else config)

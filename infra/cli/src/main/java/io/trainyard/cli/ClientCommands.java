@@ -17,6 +17,7 @@ import io.trainyard.cli.run.RunListCommand;
 import io.trainyard.cli.run.RunShowCommand;
 import io.trainyard.cli.run.SingleRunCommand;
 import io.trainyard.cli.run.SteerCommand;
+import io.trainyard.cli.script.ResumeCommand;
 import io.trainyard.cli.script.RunCommand;
 import io.trainyard.cli.script.ScriptsCommand;
 import io.trainyard.cli.search.SearchCommand;
@@ -58,7 +59,7 @@ public final class ClientCommands {
     commands.add("compare", () -> new CompareCommand(context));
     commands.add("logs", () -> new LogsCommand(context));
     commands.add("pause", () -> new MultiRunCommand.Control(context, RunsClient::pause));
-    commands.add("resume", () -> new MultiRunCommand.Control(context, RunsClient::resume));
+    commands.add("resume", () -> new ResumeCommand(context));
     commands.add("stop", () -> new FollowCommand.Stop(context));
     commands.add("cancel", () -> new MultiRunCommand.Control(context, RunsClient::cancel));
     commands.add("retry", () -> new FollowCommand.Retry(context));

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -242,5 +243,24 @@ class QueuedScriptIT extends QueuedScriptFixture {
 
     assertThat(greedy.exitCode()).isEqualTo(1);
     assertThat(greedy.err()).contains("Installing requirements.txt has failed");
+  }
+
+  @Test
+  void aResumedScriptStartsWithItsFilesAndTheEarlierAttemptIsFencedOff() {
+    String script = "echo start at $(cat step) $1; echo $1 > step; exit 3";
+    queue("--", "sh", "-c", script, "sh");
+    String id = last().runId();
+
+    here("resume", id, "--", "one");
+    ShellCommand.Result third = here("resume", id, "--", "two");
+    ShellCommand.Result back = here("resume", id, "--from-attempt", "2");
+
+    assertThat(third.exitCode()).as(third.err()).isEqualTo(3);
+    assertThat(List.of(third.out(), back.out())).containsOnly("start at one two\n");
+    assertThat(last().attempt()).isEqualTo(4);
+    assertThat(here("files", id, "step", "--attempt", "2").exitCode()).isZero();
+    assertThat(folder.resolve("step")).hasContent("one");
+    assertThat(cluster.post("/api/v1/runs/" + id + "/end", Map.of("state", "FAILED")).statusCode())
+        .isEqualTo(409);
   }
 }

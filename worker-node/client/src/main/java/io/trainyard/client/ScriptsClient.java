@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests about the runs of users' scripts. Blocking; thread-safe; failures are
@@ -31,32 +32,55 @@ public final class ScriptsClient {
 
   private final Calls calls;
   private final SubmissionRetry submissionRetry;
+  private final @Nullable Integer attempt;
 
   ScriptsClient(Calls calls, Timer timer) {
+    this(calls, new SubmissionRetry(calls, timer), null);
+  }
+
+  private ScriptsClient(Calls calls, SubmissionRetry submissionRetry, @Nullable Integer attempt) {
     this.calls = calls;
-    this.submissionRetry = new SubmissionRetry(calls, timer);
+    this.submissionRetry = submissionRetry;
+    this.attempt = attempt;
+  }
+
+  /**
+   * Returns a client that reports for this attempt of a resumed run, or downloads the files that
+   * this earlier attempt has left. Null stands for a run that was not resumed, or its current files.
+   */
+  public ScriptsClient ofAttempt(@Nullable Integer number) {
+    return new ScriptsClient(calls, submissionRetry, number);
+  }
+
+  private Call call(Route route, String runId) {
+    return Call.of(route, runId).query("attempt", attempt);
   }
 
   /** The same key and request always give the same run. */
   public RunView begin(ScriptRequest request, String idempotencyKey) {
-    return submissionRetry.send(
-        Call.of(Route.SCRIPT_BEGIN).json(request), idempotencyKey, RunView.class);
+    return begin(request, null, idempotencyKey);
+  }
+
+  /** The same, but as a further attempt of the run {@code resume}, unless that is null. */
+  public RunView begin(ScriptRequest request, @Nullable String resume, String idempotencyKey) {
+    Call call = Call.of(Route.SCRIPT_BEGIN).query("run", resume).json(request);
+    return submissionRetry.send(call, idempotencyKey, RunView.class);
   }
 
   public ScriptReceipt report(String runId, ScriptReport report) {
     Call call =
-        Call.of(Route.SCRIPT_BATCHES, runId).bytes("application/json", Json.compact(report));
+        call(Route.SCRIPT_BATCHES, runId).bytes("application/json", Json.compact(report));
     return calls.json(call.asRepeatable(), ScriptReceipt.class);
   }
 
   /** Returns the run of a training of the command whose own run this is. It begins if necessary. */
   public RunView training(String runId, ScriptTraining training) {
     return calls.json(
-        Call.of(Route.SCRIPT_TRAINING, runId).json(training).asRepeatable(), RunView.class);
+        call(Route.SCRIPT_TRAINING, runId).json(training).asRepeatable(), RunView.class);
   }
 
   public RunView end(String runId, ScriptEnd end) {
-    return calls.json(Call.of(Route.SCRIPT_END, runId).json(end).asRepeatable(), RunView.class);
+    return calls.json(call(Route.SCRIPT_END, runId).json(end).asRepeatable(), RunView.class);
   }
 
   /** Lists the pictures, texts and histograms of a run. */
@@ -71,8 +95,16 @@ public final class ScriptsClient {
   }
 
   public ScriptFile storeFile(String runId, String name, Path file, TransferProgress progress) {
-    Call call = Call.of(Route.SCRIPT_FILE_STORE, runId).query("name", name);
+    Call call =
+        call(Route.SCRIPT_FILE_STORE, runId)
+            .query("name", name)
+            .query("modifiedAt", Math.max(0, file.toFile().lastModified()));
     return upload(call, file, progress, ScriptFile.class);
+  }
+
+  /** Succeeds also if the run has no such file. */
+  public void removeFile(String runId, String name) {
+    calls.done(call(Route.SCRIPT_FILE_REMOVE, runId).query("name", name).asRepeatable());
   }
 
   private <T> T upload(Call call, Path file, TransferProgress progress, Class<T> answer) {
@@ -101,7 +133,7 @@ public final class ScriptsClient {
 
   /** Saves a file of a run. The target is created or replaced only if the hash is right. */
   public void download(String runId, ScriptFile file, Path target, TransferProgress progress) {
-    Call call = Call.of(Route.SCRIPT_FILE, runId).query("name", file.name());
+    Call call = call(Route.SCRIPT_FILE, runId).query("name", file.name());
     String mismatch = "The run has replaced " + file.name() + " meanwhile";
     new FileDownload(calls, call, FileDownload.Check.hashIs(file.id(), mismatch), progress)
         .saveTo(target);

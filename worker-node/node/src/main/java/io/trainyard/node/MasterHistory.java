@@ -1,6 +1,7 @@
 package io.trainyard.node;
 
 import io.trainyard.contract.journal.StreamPosition;
+import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LiveDataStart;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
@@ -34,7 +35,31 @@ record MasterHistory(
     return metricSource(
         run,
         "all",
-        action -> table.forEachMetric(run.id(), MetricPosition.START, run.counting(), action));
+        action ->
+            table.forEachMetric(
+                run.id(),
+                MetricPosition.START,
+                run.counting(),
+                run.isScript() && run.attemptNumber() > 1
+                    ? samples.withoutHiddenValues(run.id(), action)
+                    : action));
+  }
+
+  @Override
+  public MetricSource metricsOfAttempt(Run run, int attempt) {
+    return metricSource(
+        run,
+        "attempt " + attempt,
+        action ->
+            table.forEachMetric(
+                run.id(),
+                MetricPosition.START,
+                Counting.EVERYTHING,
+                metric -> {
+                  if (metric.attempt() == attempt) {
+                    action.accept(metric);
+                  }
+                }));
   }
 
   @Override

@@ -41,6 +41,7 @@ import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.monitor.Monitor;
 import io.trainyard.node.monitor.Observer;
 import io.trainyard.node.script.ScriptArchives;
+import io.trainyard.node.script.ScriptResumes;
 import io.trainyard.node.script.ScriptService;
 import io.trainyard.node.script.ScriptTelemetry;
 import io.trainyard.node.script.ScriptTracker;
@@ -200,7 +201,14 @@ final class MasterNode {
             monitor,
             stores.storage(),
             new ScriptService(
-                shared.journal(), submissions, runs, scripts, telemetry, shared.blobs(), archives),
+                shared.journal(),
+                submissions,
+                runs,
+                scripts,
+                telemetry,
+                shared.blobs(),
+                archives,
+                new ScriptResumes(shared.journal(), scripts, core.workers()::isUp)),
             series);
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));

@@ -137,7 +137,7 @@ final class WorkerNode {
                 0,
                 shared.telemetry().metricsPosition(runId),
                 shared.telemetry().logsPosition(runId)),
-        runId -> MasterSink.of(config, runId));
+        workspace -> MasterSink.of(config, workspace));
   }
 
   private static Predicate<String> neighbours(NodeConfig config, NodeResources nodeResources) {

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
@@ -14,6 +15,7 @@ import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -71,17 +73,25 @@ public final class RunViewModel implements AutoCloseable {
       return;
     }
     selection.changed();
-    feed.close();
     runId = id;
     summary = null;
     loading = false;
     checkpoints.clear();
     run.set(null);
     title.set(context.snapshot().run(id).map(RunTexts::name).orElse(RunTexts.shortId(id)));
+    follow(id);
+    load();
+  }
+
+  private void follow(String id) {
+    feed.close();
     RunTelemetry fresh = new RunTelemetry();
     telemetry.set(fresh);
     feed = context.live().follow(id, fresh);
-    load();
+  }
+
+  private static @Nullable Resumption resumption(RunView run) {
+    return run.script() == null ? null : run.script().resumed();
   }
 
   private void clusterChanged(ClusterSnapshot snapshot) {
@@ -132,6 +142,11 @@ public final class RunViewModel implements AutoCloseable {
   }
 
   private void showRun(RunView next) {
+    RunView shown = run.get();
+    if (shown != null && !Objects.equals(resumption(shown), resumption(next))) {
+      // The feed ended with the earlier attempt, whose curve may have been set aside.
+      follow(next.runId());
+    }
     Checkpoint checkpoint = next.checkpoint();
     if (checkpoint != null && checkpoint.iteration() > 0) {
       checkpoints.putIfAbsent(checkpoint.iteration(), context.clock().instant());

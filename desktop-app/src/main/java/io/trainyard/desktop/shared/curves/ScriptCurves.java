@@ -127,14 +127,14 @@ public final class ScriptCurves {
       return;
     }
     addTime(batch);
-    sample.add(batch.sequence(), data.points());
+    boolean hidesEarlier = sample.add(batch.attempt(), batch.sequence(), data.points());
     loss = data.loss();
     validationLoss = data.validationLoss();
     if (names.size() < sample.names().size()) {
       takeNames();
     }
     for (Shown curve : shown.values()) {
-      if (!Objects.equals(curve.name, curve.choice.get())) {
+      if (hidesEarlier || !Objects.equals(curve.name, curve.choice.get())) {
         curve.refill();
       } else {
         data.points().forEach(curve::add);

@@ -44,6 +44,9 @@ public final class FilesCommand extends ClusterCommand {
       paramLabel = "FOLDER")
   private @Nullable Path output;
 
+  @Option(names = "--attempt", paramLabel = "N")
+  private @Nullable Integer attempt;
+
   @Option(names = "--force")
   private boolean force;
 
@@ -60,11 +63,12 @@ public final class FilesCommand extends ClusterCommand {
   @Override
   public Integer call() {
     String id = RunLookup.find(context.client(), run).runId();
-    ScriptView script = context.client().runs().find(id).script();
-    if (script == null) {
+    ScriptView current = context.client().runs().find(id).script();
+    if (current == null) {
       throw new UsageException(
           "Only the run of a script has files. For a model, see `trainyard model download`.");
     }
+    ScriptView script = attempt == null ? current : current.withFiles(current.earlier(attempt).files());
     new ScriptFacts(script, Sentences.PLAIN).unsent().ifPresent(context.terminal()::notice);
     List<ScriptFile> files =
         names.isEmpty()
@@ -79,7 +83,7 @@ public final class FilesCommand extends ClusterCommand {
     files.forEach(file ->
         SavedFiles.target(folder, file.name(), List.of())
             .ifPresent(it -> OutputFile.check(it, force)));
-    List<ScriptFile> saved = save(context, id, files, folder, !json);
+    List<ScriptFile> saved = save(context, id, attempt, files, folder, !json);
     int code =
         answer(
             new RunFiles(id, saved, folder.toString()),
@@ -102,7 +106,7 @@ public final class FilesCommand extends ClusterCommand {
    * Downloads files in place of earlier ones, names those that it skips, and returns the others.
    */
   public static List<ScriptFile> save(
-      CommandContext context, String id, List<ScriptFile> files, Path folder, boolean shown) {
+      CommandContext context, String id, @Nullable Integer attempt, List<ScriptFile> files, Path folder, boolean shown) {
     Map<ScriptFile, Path> saved = new LinkedHashMap<>();
     for (ScriptFile file : files) {
       Path target = SavedFiles.target(folder, file.name(), saved.values()).orElse(null);
@@ -113,7 +117,7 @@ public final class FilesCommand extends ClusterCommand {
                 "Not saved, because this system refuses the name or takes it for another: "
                     + file.name());
       } else {
-        download(context, id, file, target, shown);
+        download(context, id, attempt, file, target, shown);
         saved.put(file, target);
       }
     }
@@ -121,12 +125,12 @@ public final class FilesCommand extends ClusterCommand {
   }
 
   private static void download(
-      CommandContext context, String id, ScriptFile file, Path target, boolean shown) {
+      CommandContext context, String id, @Nullable Integer attempt, ScriptFile file, Path target, boolean shown) {
     try (var progress =
         new TransferProgressLine(
             context.terminal(), shown, file.name(), "Checking " + file.name())) {
       Files.createDirectories(Objects.requireNonNull(target.toAbsolutePath().getParent()));
-      context.client().scripts().download(id, file, target, progress);
+      context.client().scripts().ofAttempt(attempt).download(id, file, target, progress);
     } catch (IOException e) {
       throw new TrainyardException(
           ErrorCode.INTERNAL, "The folder for " + target + " cannot be created.", e);

@@ -18,23 +18,33 @@ import picocli.CommandLine.Parameters;
 
 /** A command that sends the same request for several runs. One failure does not stop the others. */
 public abstract class MultiRunCommand implements Callable<Integer> {
-  final CommandContext context;
+  protected final CommandContext context;
 
   @Parameters(paramLabel = "RUN", arity = "1..*", descriptionKey = "reference.runs")
   private List<String> runs = List.of();
 
-  MultiRunCommand(CommandContext context) {
+  protected MultiRunCommand(CommandContext context) {
     this.context = context;
   }
 
   /** Sends the request and prints the result. */
-  abstract void send(RunsClient runs, String runId);
+  protected abstract void send(RunsClient runs, String runId);
+
+  /** The runs as the user has named them. */
+  protected List<String> references() {
+    return runs;
+  }
+
+  protected void printState(RunView run, boolean json) {
+    String state = RunText.state(run.state(), run.reason(), context.terminal().style());
+    context.terminal().printSentences(json, run, List.of("Run " + run.runId() + " is " + state));
+  }
 
   /** If there is only one run, its failure is thrown. */
   @Override
   public Integer call() {
     TrainyardClient client = context.client();
-    List<String> ids = RunLookup.ids(client, runs);
+    List<String> ids = RunLookup.ids(client, references());
     int exitCode = ExitCode.OK;
     for (String id : ids) {
       try {
@@ -50,7 +60,7 @@ public abstract class MultiRunCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  /** {@code trainyard pause}, {@code resume} and {@code cancel}. */
+  /** {@code trainyard pause} and {@code cancel}. */
   @Command(mixinStandardHelpOptions = true)
   public static final class Control extends MultiRunCommand {
     private final BiFunction<RunsClient, String, RunView> request;
@@ -64,10 +74,8 @@ public abstract class MultiRunCommand implements Callable<Integer> {
     }
 
     @Override
-    void send(RunsClient runs, String runId) {
-      RunView run = request.apply(runs, runId);
-      String state = RunText.state(run.state(), run.reason(), context.terminal().style());
-      context.terminal().printSentences(json, run, List.of("Run " + run.runId() + " is " + state));
+    protected void send(RunsClient runs, String runId) {
+      printState(request.apply(runs, runId), json);
     }
   }
 
@@ -85,7 +93,7 @@ public abstract class MultiRunCommand implements Callable<Integer> {
     }
 
     @Override
-    void send(RunsClient runs, String runId) {
+    protected void send(RunsClient runs, String runId) {
       RunView run = runs.annotate(runId, AnnotateRequest.archived(!undo));
       String state = run.archived() ? " is archived." : " is in the list again.";
       context.terminal().printSentences(json, run, List.of("Run " + run.runId() + state));
@@ -99,7 +107,7 @@ public abstract class MultiRunCommand implements Callable<Integer> {
     }
 
     @Override
-    void send(RunsClient runs, String runId) {
+    protected void send(RunsClient runs, String runId) {
       runs.remove(runId);
       context.terminal().print("Run " + runId + " was removed.");
     }

@@ -151,7 +151,7 @@ record RunDetailsPrinter(
           Objects.toString(attempt.worker(), "-"),
           attempt.outcome(),
           iteration(attempt.resumedFrom()),
-          iteration(attempt.lastIteration()),
+          attempt.isSetAside() ? "set aside" : iteration(attempt.lastIteration()),
           timeFormat.time(attempt.openedAt()),
           time(attempt.startedAt()),
           time(attempt.endedAt()),

@@ -1,6 +1,7 @@
 package io.trainyard.cli.script;
 
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -37,7 +38,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
   private static final int NOT_STARTED = 127;
 
   /** Returns the script's exit code. */
-  int run(ScriptRequest request, Map<String, String> variables)
+  int run(ScriptRequest request, @Nullable String resume, Map<String, String> variables)
       throws IOException, InterruptedException {
     List<String> command = request.script().command();
     var uncommitted = new UncommittedChanges(Secrets.hiding(command, Map.of()), messages::say);
@@ -56,7 +57,11 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     }
     ScriptLaunch launch = new ScriptLaunch(command, FOLDER, withHooks(variables), echo.join());
     byte[] diff = changes.join().orElse(null);
-    return track(ScriptRun.begin(context::client, request, messages), launch, diff);
+    ScriptRun run =
+        resume == null
+            ? ScriptRun.begin(context::client, request, messages)
+            : ScriptRun.resume(context::client, RunLookup.find(context.client(), resume).runId(), request, messages);
+    return track(run, launch, diff);
   }
 
   private Map<String, String> withHooks(Map<String, String> variables) throws IOException {
@@ -76,6 +81,7 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     try (ScriptHost host = ScriptHost.open(spool, run);
         Interruption interruption = new Interruption(host)) {
       run.saveIn(spool);
+      run.earlierSteps().ifPresent(host::continueAfter);
       if (diff != null) {
         host.keepChanges(new ByteArrayInputStream(diff));
       }

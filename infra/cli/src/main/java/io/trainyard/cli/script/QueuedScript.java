@@ -14,9 +14,11 @@ import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.localcluster.script.SentFolder;
 import io.trainyard.system.script.queue.FileList;
 import java.io.IOException;
@@ -64,7 +66,7 @@ public record QueuedScript(
   private RunView follow(RunView run) throws InterruptedException {
     try (var follower =
         new RunFollower(
-            context.client(), run.runId(), new Output(this), ChronoUnit.FOREVER.getDuration())) {
+            context.client(), run.runId(), new Output(this, run), ChronoUnit.FOREVER.getDuration())) {
       return follower.awaitEnd();
     }
   }
@@ -77,7 +79,7 @@ public record QueuedScript(
     if (!files.isEmpty()) {
       // A folder of their own, so that another computer can replace none of the user's files.
       Path folder = Path.of(SentFolder.RESULTS, run.runId());
-      List<ScriptFile> saved = FilesCommand.save(context, run.runId(), files, folder, !json);
+      List<ScriptFile> saved = FilesCommand.save(context, run.runId(), null, files, folder, !json);
       results = folder.toString();
       messages.say(
           "Saved in "
@@ -108,16 +110,31 @@ public record QueuedScript(
   /** Shows the script's lines as they are, and why the run waits. */
   private static final class Output implements StreamListener {
     private final QueuedScript script;
+    private final int lastEarlierAttempt;
     private boolean lost;
 
-    Output(QueuedScript script) {
+    Output(QueuedScript script, RunView run) {
+      Resumption resumed = Objects.requireNonNull(run.script()).resumed();
       this.script = script;
+      this.lastEarlierAttempt = resumed == null ? 0 : resumed.afterAttempt();
+    }
+
+    /** The stream of a resumed run begins with its earlier attempts. */
+    private boolean isEarlier(StreamEvent event) {
+      return switch (event) {
+        case StreamEvent.Log(LogLine line) -> line.attempt() != null && line.attempt() <= lastEarlierAttempt;
+        case StreamEvent.Change(RunChange change) ->
+            change.attempt() + (change.state() == RunState.QUEUED ? 1 : 0) <= lastEarlierAttempt;
+        default -> false;
+      };
     }
 
     @Override
     public void on(StreamEvent event) {
       TerminalOutput terminal = script.context().terminal();
-      if (event instanceof StreamEvent.Log log && ScriptOutput.isFinding(log.line())) {
+      if (isEarlier(event)) {
+        return;
+      } else if (event instanceof StreamEvent.Log log && ScriptOutput.isFinding(log.line())) {
         script.messages().say(log.line().message());
       } else if (event instanceof StreamEvent.Log log) {
         Consumer<String> print =

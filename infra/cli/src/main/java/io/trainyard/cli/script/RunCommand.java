@@ -40,6 +40,9 @@ public final class RunCommand extends ClusterCommand {
       description = "The run's project. Default: the name of this folder.")
   private @Nullable String project;
 
+  @Option(names = "--resume", paramLabel = "RUN")
+  private @Nullable String resume;
+
   @Option(names = "--no-auto")
   private boolean noAuto;
 
@@ -72,12 +75,16 @@ public final class RunCommand extends ClusterCommand {
     if (!queued && (detach || queue.isUsed())) {
       throw new UsageException("--gpus, --data, --env and --detach need --queue.");
     }
+    if (resume != null && (queued || name != null || tags != null)) {
+      throw new UsageException(
+          "With --resume, a run keeps its name and tags, and runs here. For a queued script, use `trainyard resume RUN`.");
+    }
     queue.check();
     ScriptRequest local = request();
     Map<String, String> variables = noAuto ? ScriptJob.NO_HOOKS : Map.of();
     if (!queued) {
       return new LocalScript(context, json, new ScriptMessages(context.terminal(), ""))
-          .run(local, variables);
+          .run(local, resume, variables);
     }
     QueuedScript output = QueuedScript.of(context, json, detach);
     return output.run(() -> {

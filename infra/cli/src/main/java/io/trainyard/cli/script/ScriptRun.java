@@ -1,10 +1,13 @@
 package io.trainyard.cli.script;
 
+import io.trainyard.client.ScriptsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
@@ -17,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +37,7 @@ final class ScriptRun implements ScriptSink {
   private static final String FILE = "run.json";
 
   /** With this, a later command can deliver the spool. */
-  record Saved(ScriptRequest request, String key, @Nullable String runId) {}
+  record Saved(ScriptRequest request, String key, @Nullable String runId, @Nullable Integer attempt) {}
 
   private final Supplier<TrainyardClient> clients;
   private final ScriptMessages messages;
@@ -41,6 +45,7 @@ final class ScriptRun implements ScriptSink {
   private @Nullable TrainyardClient client;
   private volatile long answeredAt;
   private volatile boolean several;
+  private @Nullable Resumption resumed;
 
   /** Null for a further run. */
   private volatile @Nullable String name = "the first run";
@@ -55,7 +60,7 @@ final class ScriptRun implements ScriptSink {
   static ScriptRun begin(
       Supplier<TrainyardClient> clients, ScriptRequest request, ScriptMessages messages) {
     ScriptRun run =
-        new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null), messages);
+        new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null, null), messages);
     try {
       var _ =
           CompletableFuture.supplyAsync(run::begun, DaemonThreads.perTask("script-begin"))
@@ -69,6 +74,30 @@ final class ScriptRun implements ScriptSink {
       }
     }
     return run;
+  }
+
+  /** Waits for the master, because only that knows from which steps the script counts on. */
+  static ScriptRun resume(
+      Supplier<TrainyardClient> clients, String id, ScriptRequest request, ScriptMessages messages) {
+    String key = UUID.randomUUID().toString();
+    RunView view = clients.get().scripts().begin(request, id, key);
+    messages.say("This is attempt %d of run %s.".formatted(view.attempt(), id));
+    ScriptRun run = new ScriptRun(clients, new Saved(request, key, id, view.attempt()), messages);
+    run.resumed = Objects.requireNonNull(view.script()).resumed();
+    return run;
+  }
+
+  Optional<Resumption.Steps> earlierSteps() {
+    return Optional.ofNullable(resumed).map(Resumption::steps);
+  }
+
+  @Override
+  public Optional<Integer> resumedAttempt() {
+    return Optional.ofNullable(saved.attempt());
+  }
+
+  private ScriptsClient scripts() {
+    return client().scripts().ofAttempt(saved.attempt());
   }
 
   static Optional<ScriptRun> savedIn(
@@ -104,7 +133,7 @@ final class ScriptRun implements ScriptSink {
       Named run = Named.of(client().scripts().begin(saved.request(), saved.key()));
       id = run.id();
       name = run.name();
-      saved = new Saved(saved.request(), saved.key(), id);
+      saved = new Saved(saved.request(), saved.key(), id, null);
       messages.say("This is run " + id + ".");
     }
     return id;
@@ -112,7 +141,7 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public ScriptReceipt report(ScriptReport report) {
-    ScriptReceipt receipt = client().scripts().report(begun(), report);
+    ScriptReceipt receipt = scripts().report(begun(), report);
     answeredAt = System.nanoTime();
     warn(receipt.findings());
     return receipt;
@@ -120,13 +149,13 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public void storeFile(String name, Path content) {
-    var _ = client().scripts().storeFile(begun(), name, content, TransferProgress.NONE);
+    var _ = scripts().storeFile(begun(), name, content, TransferProgress.NONE);
   }
 
   /** Among several runs, a finding must say to which it belongs. */
   @Override
   public Named label(ScriptTraining training) {
-    Named run = Named.of(client().scripts().training(begun(), training));
+    Named run = Named.of(scripts().training(begun(), training));
     several = several || training.number() > 1;
     name = training.number() == 1 ? run.name() : name;
     return run;
@@ -134,7 +163,7 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public ScriptSink forRun(String runId) {
-    var run = new ScriptRun(this::client, new Saved(saved.request(), saved.key(), runId), messages);
+    var run = new ScriptRun(this::client, new Saved(saved.request(), saved.key(), runId, null), messages);
     run.name = null;
     return run;
   }
@@ -154,7 +183,7 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public void end(ScriptEnd end) {
-    ScriptView script = client().scripts().end(begun(), end).script();
+    ScriptView script = scripts().end(begun(), end).script();
     warn(script == null ? List.of() : script.summary().findings());
   }
 }

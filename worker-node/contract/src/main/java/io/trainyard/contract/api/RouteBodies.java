@@ -222,6 +222,7 @@ public final class RouteBodies {
           MODEL_REMOVE,
           ENCODER_FILE,
           SCRIPT_FILE,
+          SCRIPT_FILE_REMOVE,
           TOKEN_REVOKE,
           PERSON_REMOVE,
           EXPORT ->

@@ -62,6 +62,8 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = ScriptEvent.ScriptStarted.class, name = "ScriptStarted"),
   @JsonSubTypes.Type(value = ScriptEvent.ScriptUpdated.class, name = "ScriptUpdated"),
   @JsonSubTypes.Type(value = ScriptEvent.ScriptEnded.class, name = "ScriptEnded"),
+  @JsonSubTypes.Type(value = ScriptEvent.ScriptFilesRemoved.class, name = "ScriptFilesRemoved"),
+  @JsonSubTypes.Type(value = ScriptEvent.ScriptResumed.class, name = "ScriptResumed"),
 })
 public sealed interface JournalEvent {
 

@@ -1,7 +1,9 @@
 package io.trainyard.contract.run;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.journal.StreamPosition;
+import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param outcome OPEN or OWNED, or how the attempt ended: SUCCEEDED, FAILED, CANCELLED, PAUSED,
  *     LOST, DECLINED, EXPIRED or HANDED_OVER
  * @param resumedFrom iteration of the checkpoint it started from; 0 if it started from the
- *     beginning, null before it started
- * @param lastIteration last iteration that the attempt reported
+ *     beginning, null before it started and for a script
+ * @param lastIteration last iteration that the attempt reported; -1 if a resume has set it aside
  * @param metrics position in the metrics topic before its first metric; null before it started
  * @param logs position in the logs topic before its first log line; null before it started
  */
@@ -37,5 +39,11 @@ public record AttemptView(
 
   public boolean wasCancelled() {
     return outcome.equals("CANCELLED");
+  }
+
+  /** Returns whether a script was resumed from an attempt before this one. */
+  @JsonIgnore
+  public boolean isSetAside() {
+    return lastIteration != null && lastIteration == Counting.SET_ASIDE;
   }
 }

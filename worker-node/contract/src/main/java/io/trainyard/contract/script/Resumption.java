@@ -1,7 +1,6 @@
 package io.trainyard.contract.script;
 
 import java.util.List;
-import java.util.Map;
 
 /**
  * The latest resume of a script, and what it has kept of the earlier attempts.
@@ -32,12 +31,7 @@ public record Resumption(
    * @param automatic of the metrics that Trainyard measures
    * @param own of those that the script logs
    */
-  public record Steps(long automatic, long own) {
-    /** The variable that tells them to the script's Python. */
-    public Map<String, String> asVariable() {
-      return Map.of("TRAINYARD_RESUMED_STEPS", automatic + "," + own);
-    }
-  }
+  public record Steps(long automatic, long own) {}
 
   /**
    * The run as an attempt has left it.

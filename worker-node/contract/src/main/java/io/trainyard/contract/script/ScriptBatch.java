@@ -37,4 +37,8 @@ public record ScriptBatch(
   public ScriptBatch withPoints(List<ScriptPoint> others) {
     return new ScriptBatch(sequence, others, output, config, network, probe, load, media);
   }
+
+  public ScriptBatch withSequence(long other) {
+    return new ScriptBatch(other, points, output, config, network, probe, load, media);
+  }
 }

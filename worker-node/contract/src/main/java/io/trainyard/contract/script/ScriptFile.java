@@ -1,14 +1,18 @@
 package io.trainyard.contract.script;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file that a run keeps.
  *
  * @param name a relative path with slashes
  * @param id the SHA-256 of its content
+ * @param modifiedAt when it was written, in milliseconds since 1970; null if that is not known
  */
-public record ScriptFile(String name, String id, long bytes) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ScriptFile(String name, String id, long bytes, @Nullable Long modifiedAt) {
   /** The uncommitted changes of the script. */
   public static final String CHANGES = "trainyard/changes.diff";
 
@@ -18,6 +22,10 @@ public record ScriptFile(String name, String id, long bytes) {
     checkName(name);
     ScriptLimits.require(
         id.matches("[0-9a-f]{64}") && bytes >= 0, "id", "A file needs a hash and a size.");
+  }
+
+  public ScriptFile(String name, String id, long bytes) {
+    this(name, id, bytes, null);
   }
 
   /** Whether Trainyard has written it to describe the run, so that it is no result. */

@@ -12,12 +12,17 @@ import java.util.List;
  * of its own attempt. A log line counts if its offset is below the first log offset of all later
  * attempts. Immutable.
  *
+ * <p>The attempts of a script have no starts, because only its points tell where it goes on.
+ *
  * @param starts starts of the run's attempts, in order
  * @param ends ends of the attempts that have ended
  */
 public record Counting(List<Start> starts, List<End> ends) {
   /** Counts every metric and log line. */
   public static final Counting EVERYTHING = new Counting(List.of(), List.of());
+
+  /** The last iteration of a script's attempt that a resume has set aside, so that none counts. */
+  public static final long SET_ASIDE = -1;
 
   public Counting {
     starts = List.copyOf(starts);
@@ -45,6 +50,8 @@ public record Counting(List<Start> starts, List<End> ends) {
         counting = counting.started(attempt.number(), resumedFrom, logs.offset());
         Long last = attempt.lastIteration();
         counting = last == null ? counting : counting.ended(attempt.number(), last);
+      } else if (attempt.isSetAside()) {
+        counting = counting.ended(attempt.number(), SET_ASIDE);
       }
     }
     return counting;

@@ -1,6 +1,7 @@
 package io.trainyard.node.audit;
 
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.node.audit.AuditFindings.Invariant;
 import io.trainyard.node.messaging.AuditJournalReader;
 import io.trainyard.node.run.JournalEntry;
@@ -40,7 +41,7 @@ final class JournalReplayAudit implements AuditJournalReader.Listener {
     events++;
     RunRegistry before = registry;
     registry = rules.apply(before, entry);
-    if (entry.event() instanceof RunEvent event) {
+    if (entry.event() instanceof RunEvent event && !(event instanceof ScriptEvent.ScriptResumed)) {
       checkFinalState(entry.offset(), before.find(event.runId()), registry.find(event.runId()));
     }
   }

@@ -5,8 +5,10 @@ import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.store.blob.EmbeddingRows.Stored;
 import io.trainyard.store.table.MetricPosition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +16,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -112,7 +116,7 @@ final class MetricSample {
   private Metric.Iteration setReportAside(Metric.Iteration point) {
     ScriptData script = point.script();
     if (script != null) {
-      series.add(point.sequence(), script.points());
+      series.add(point.attempt(), point.sequence(), script.points());
     }
     if ((point.network() != null || point.findings() != null) && reportBytes < MAX_REPORT_BYTES) {
       Metric.Iteration report =
@@ -123,10 +127,32 @@ final class MetricSample {
                   point.network(),
                   point.findings(),
                   new ScriptData(List.of(), script.probe(), null, null));
+      if (script != null && point.network() != null && reports.removeIf(it -> it.attempt() < point.attempt())) {
+        // A resumed script numbers its measurements from the beginning.
+        reportBytes = Json.bytes(reports).length;
+      }
       reports.add(report);
       reportBytes += Json.bytes(report).length;
     }
     return copy(point, null, null, null);
+  }
+
+  /** Returns the batch of a script with only those values that belong to these curves. */
+  static Metric.Iteration shownIn(SeriesSample curves, Metric.Iteration batch) {
+    ScriptData data = batch.script();
+    if (data == null) {
+      return batch;
+    }
+    List<ScriptPoint> shown = new ArrayList<>();
+    for (ScriptPoint point : data.points()) {
+      Map<String, Double> values = new LinkedHashMap<>(point.values());
+      values.keySet().removeIf(name -> !curves.counts(batch.attempt(), name, point.step()));
+      if (!values.isEmpty()) {
+        shown.add(new ScriptPoint(point.step(), point.at(), values));
+      }
+    }
+    var rest = new ScriptData(shown, data.probe(), data.loss(), data.validationLoss());
+    return copy(batch, batch.network(), batch.findings(), rest);
   }
 
   private static Metric.Iteration copy(
@@ -195,6 +221,11 @@ final class MetricSample {
     int counted = 0;
     while (counted < segments.size() && segments.get(counted).counts(counting)) {
       counted++;
+    }
+    if (counted < segments.size() && series.sequence() > 0) {
+      // What an attempt of a script has hidden comes back only by reading everything again.
+      counted = 0;
+      series = new SeriesSample();
     }
     if (counted < segments.size()) {
       Metric.Iteration first = segments.get(counted).points().get(0);

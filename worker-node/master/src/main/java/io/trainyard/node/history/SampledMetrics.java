@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -50,6 +51,14 @@ public record SampledMetrics(
   /** Returns the curves of a script. */
   public SeriesSample series(String runId) {
     return current(runId).series();
+  }
+
+  /** Passes on the batches of a script without the values that a later attempt hides. */
+  public Consumer<Metric> withoutHiddenValues(String runId, Consumer<Metric> action) {
+    SeriesSample series = series(runId);
+    return metric ->
+        action.accept(
+            metric instanceof Metric.Iteration batch ? MetricSample.shownIn(series, batch) : metric);
   }
 
   private MetricSample current(String runId) {

@@ -22,6 +22,7 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.node.choice.CloneDefaults;
@@ -79,9 +80,15 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     // With other arguments it is another experiment, which gets a name of its own.
     var spec =
         command == null
-            ? new ScriptRunSpec(script, parent.annotations().name(), tags, person)
+            ? new ScriptRunSpec(asSubmitted(script, parent.resumed()), parent.annotations().name(), tags, person)
             : new ScriptRunSpec(script.edited(command), null, tags, person);
     return NewRun.of(spec, new Lineage(parent.id(), Kind.RETRY), parent.priority());
+  }
+
+  /** The arguments of a resume often name a checkpoint, which a new run does not have. */
+  private static ScriptSpec asSubmitted(ScriptSpec script, @Nullable Resumption resumed) {
+    int added = resumed == null ? 0 : resumed.addedArguments();
+    return script.withCommand(script.command().subList(0, script.command().size() - added));
   }
 
   /**

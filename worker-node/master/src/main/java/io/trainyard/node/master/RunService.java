@@ -79,6 +79,8 @@ public record RunService(
   public interface History {
     MetricSource metrics(Run run);
 
+    MetricSource metricsOfAttempt(Run run, int attempt);
+
     MetricSource metrics(Run run, int points);
 
     /** The points with statistics of the layers or with findings, oldest first. */
@@ -314,6 +316,11 @@ public record RunService(
   @Override
   public MetricSource metrics(String runId) {
     return history.metrics(requireRun(journal.registry(), runId));
+  }
+
+  @Override
+  public MetricSource metricsOfAttempt(String runId, int attempt) {
+    return history.metricsOfAttempt(requireRun(journal.registry(), runId), attempt);
   }
 
   @Override

@@ -97,6 +97,11 @@ public final class WorkerRegistry {
     return age(last) < HEARTBEAT_TIMEOUT.toNanos() && !hasExited(last.heartbeat().owner());
   }
 
+  public boolean isUp(String workerId) {
+    ReceivedHeartbeat last = newest.get(workerId);
+    return last != null && isUp(last);
+  }
+
   private long age(ReceivedHeartbeat last) {
     return timer.nanoTime() - last.readAt();
   }

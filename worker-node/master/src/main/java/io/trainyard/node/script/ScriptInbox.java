@@ -1,10 +1,10 @@
 package io.trainyard.node.script;
 
-import io.trainyard.node.search.TrialMeasures;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.script.PackedPoints;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptOutput;
@@ -15,6 +15,7 @@ import io.trainyard.contract.script.Secrets;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.search.TrialMeasures;
 import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.StoredMedia;
 import java.time.Clock;
@@ -37,10 +38,15 @@ final class ScriptInbox {
   /** The further batches of a report wait at their sender, so that it is answered in time. */
   static final int MAX_VALUES_PER_REPORT = 500_000;
 
-  /** What follows from the stored batches. */
-  private record Known(ScriptProgress progress, LoggedFindings findings, MediaFilter media) {
+  /** What follows from the stored batches, and from the resume after which they were read. */
+  private record Known(
+      ScriptProgress progress,
+      LoggedFindings findings,
+      MediaFilter media,
+      @Nullable Resumption resumed) {
+    /** The batches of attempts that are set aside have used up their numbers, too. */
     long sequence() {
-      return progress.series().sequence();
+      return Math.max(progress.series().sequence(), firstSequence(resumed));
     }
   }
 
@@ -52,6 +58,7 @@ final class ScriptInbox {
   private Instant nextDiagnosis = Instant.MIN;
   private volatile UnaryOperator<String> hiding = Secrets.hiding(List.of(), Map.of());
   private volatile Instant contact;
+  private volatile boolean hasEnd;
   private volatile @Nullable ScriptSummary summary;
 
   ScriptInbox(ScriptTelemetry telemetry, Consumer<ScriptEvent> journal, TrialMeasures trials, Clock clock) {
@@ -79,8 +86,16 @@ final class ScriptInbox {
     hiding = Secrets.hiding(command, Map.of());
   }
 
-  synchronized ScriptReceipt receive(Run run, List<ScriptBatch> batches) {
+  /** The sender of each attempt numbers its batches from 1, but the run has one order for all. */
+  private static long firstSequence(@Nullable Resumption resumed) {
+    return resumed == null ? 0 : resumed.sequence();
+  }
+
+  synchronized ScriptReceipt receive(Run run, List<ScriptBatch> sent) {
     contact = clock.instant();
+    long first = firstSequence(run.resumed());
+    List<ScriptBatch> batches =
+        sent.stream().map(batch -> batch.withSequence(first + batch.sequence())).toList();
     if (cached != null
         && !batches.isEmpty()
         && batches.getFirst().sequence() > cached.sequence() + 1) {
@@ -96,7 +111,36 @@ final class ScriptInbox {
     store(run, batches, known, filter);
     cached = known;
     summary = progress.summary();
-    return new ScriptReceipt(known.sequence(), run.state(), filter.notices(), progress.findings());
+    List<String> notices = new ArrayList<>(filter.notices());
+    progress
+        .series()
+        .erasedBy(run.attemptNumber())
+        .ifPresent(name -> notices.add(ScriptResumes.startedOver(run, name)));
+    return new ScriptReceipt(known.sequence() - first, run.state(), notices, progress.findings());
+  }
+
+  /** Notes that the sender has delivered everything. */
+  void noteEnd() {
+    hasEnd = true;
+  }
+
+  boolean hasEnd() {
+    return hasEnd;
+  }
+
+  /** Returns the curves and the number of the last batch, for a resume. */
+  synchronized Reached reached(Run run) {
+    cached = null;
+    Known known = known(run);
+    return new Reached(known.progress().series(), known.sequence());
+  }
+
+  record Reached(SeriesSample series, long sequence) {}
+
+  /** Waits for the reports of a further attempt. */
+  void restart() {
+    contact = clock.instant();
+    hasEnd = false;
   }
 
   private void store(Run run, List<ScriptBatch> batches, Known known, BatchFilter filter) {
@@ -179,7 +223,7 @@ final class ScriptInbox {
   }
 
   private Known known(Run run) {
-    if (cached == null) {
+    if (cached == null || !Objects.equals(cached.resumed(), run.resumed())) {
       cached = load(run);
     }
     cached.progress().configure(run);
@@ -192,11 +236,12 @@ final class ScriptInbox {
     // The media of a batch whose metric was not stored will be sent again.
     List<MediaTable.Entry> media =
         telemetry.media().entries(run.id()).stream()
-            .filter(entry -> entry.batch() <= series.sequence())
+            .filter(entry -> entry.batch() <= Math.max(series.sequence(), firstSequence(run.resumed())))
             .toList();
     return new Known(
-        new ScriptProgress(series, telemetry.reports(run.id())),
+        new ScriptProgress(series, telemetry.reports(run.id()).stream().filter(it -> it.attempt() == run.attemptNumber()).toList()),
         new LoggedFindings(run, telemetry),
-        new MediaFilter(media));
+        new MediaFilter(media),
+        run.resumed());
   }
 }

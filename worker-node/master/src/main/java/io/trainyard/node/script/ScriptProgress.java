@@ -82,7 +82,7 @@ final class ScriptProgress {
   Metric.Iteration add(
       Run run, ScriptBatch batch, List<ScriptPoint> points, boolean diagnose, Instant now) {
     int names = series.names().size();
-    series.add(batch.sequence(), points);
+    series.add(run.attemptNumber(), batch.sequence(), points);
     losses = names == series.names().size() ? losses : LossNames.of(series.names(), config);
     loss =
         points.stream()

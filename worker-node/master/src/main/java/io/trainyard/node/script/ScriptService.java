@@ -7,6 +7,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptBatch;
@@ -19,11 +20,13 @@ import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptTraining;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.lookup.RunErrors;
 import io.trainyard.node.master.SubmissionService;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Attempt;
+import io.trainyard.node.run.ResumeRules;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.service.Runs;
@@ -39,10 +42,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,13 +61,35 @@ public record ScriptService(
     ScriptTracker tracker,
     ScriptTelemetry telemetry,
     BlobStore blobs,
-    ScriptArchives archives)
+    ScriptArchives archives,
+    ScriptResumes resumes)
     implements Scripts {
   @Override
   public RunView begin(ScriptRequest request, @Nullable String person, @Nullable String key) {
     // Only a worker needs secrets, to run a queued script.
     ScriptRequest stored = request.script().job() == null ? request.masked() : request;
-    Run run = submissions.as(person).submit(archives.checked(stored, person), key);
+    return start(submissions.as(person).submit(archives.checked(stored, person), key), request);
+  }
+
+  @Override
+  public RunView beginAgain(
+      String runId, ScriptRequest request, @Nullable String person, @Nullable String key) {
+    resumes.track(script(runId), request.script(), person, key);
+    return start(script(runId), request);
+  }
+
+  @Override
+  public RunView resume(
+      String runId, ResumeRequest request, @Nullable String person, @Nullable String key) {
+    boolean isScript = journal.registry().find(runId).filter(Run::isScript).isPresent();
+    if (!isScript && request.equals(ResumeRequest.UNCHANGED)) {
+      return runs.resume(runId);
+    }
+    resumes.queue(script(runId), request, person, key);
+    return runs.find(runId);
+  }
+
+  private RunView start(Run run, ScriptRequest request) {
     if (run.phase() instanceof RunPhase.Tracked
         && run.lastAttempt().orElseThrow().started() == null) {
       tracker.append(telemetry.start(run.id()));
@@ -72,15 +99,16 @@ public record ScriptService(
   }
 
   @Override
-  public RunView training(String runId, ScriptTraining training) {
+  public RunView training(Sender sender, ScriptTraining training) {
+    String runId = sender.runId();
     // The runs of a command report at the same time, and each changes the tags of the first.
-    synchronized (tracker.inbox(started(runId))) {
-      Run first = started(runId);
+    synchronized (tracker.inbox(started(sender))) {
+      Run first = started(sender);
       GroupLabels labels = new GroupLabels(first);
       Run run = first;
       if (training.number() > 1) {
         String person = first.spec().submittedBy();
-        String key = TrainingIds.key(runId, training.number());
+        String key = TrainingIds.key(ResumeRules.commandOf(first, first.attemptNumber()), training.number());
         run = script(begin(labels.furtherRun(), person, key).runId());
         labels
             .changes(first, new ScriptTraining(1, null, null, null), true)
@@ -105,7 +133,8 @@ public record ScriptService(
   }
 
   @Override
-  public ScriptReceipt report(String runId, ScriptReport report) {
+  public ScriptReceipt report(Sender sender, ScriptReport report) {
+    String runId = sender.runId();
     for (ScriptBatch batch : report.batches()) {
       // Points are complete by their constructor, and there are many.
       Complete.lacks(batch.withPoints(List.of()))
@@ -120,11 +149,15 @@ public record ScriptService(
             "A batch can have at most " + ScriptLimits.MAX_BATCH_BYTES + " bytes.");
       }
     }
-    Run run = started(runId);
-    if (report.unsent() != null) {
-      tracker.append(new ScriptEvent.ScriptUpdated(runId, null, null, null, report.unsent()));
+    ScriptInbox inbox = tracker.inbox(started(sender));
+    ScriptReceipt receipt;
+    synchronized (inbox) {
+      Run run = started(sender);
+      if (report.unsent() != null) {
+        tracker.append(new ScriptEvent.ScriptUpdated(runId, null, null, null, report.unsent()));
+      }
+      receipt = inbox.receive(run, report.batches());
     }
-    ScriptReceipt receipt = tracker.inbox(run).receive(run, report.batches());
     if (journal.registry().find(runId).isEmpty()) {
       // The run was deleted while its media were written.
       telemetry.media().remove(runId);
@@ -154,30 +187,28 @@ public record ScriptService(
   }
 
   @Override
-  public RunView end(String runId, ScriptEnd end) {
-    Run run = started(runId);
-    tracker.inbox(run).conclude(run);
-    if (!run.hasEnded()) {
-      tracker.append(new ScriptEvent.ScriptEnded(runId, end, null));
+  public RunView end(Sender sender, ScriptEnd end) {
+    ScriptInbox inbox = tracker.inbox(started(sender));
+    synchronized (inbox) {
+      Run run = started(sender);
+      inbox.conclude(run);
+      inbox.noteEnd();
+      if (!run.hasEnded()) {
+        tracker.append(new ScriptEvent.ScriptEnded(run.id(), end, null));
+      }
     }
-    return runs.find(runId);
+    return runs.find(sender.runId());
   }
 
   @Override
-  public ScriptFile storeFile(String runId, String name, Path content) throws IOException {
+  public ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt) throws IOException {
     ScriptFile.checkName(name);
-    Run run = started(runId);
+    Run run = started(sender);
     if (Files.size(content) > ScriptLimits.MAX_FILE_BYTES) {
       throw new TrainyardException(
           ErrorCode.BODY_TOO_LARGE, "A file of a run can have at most 2 GB.");
     }
-    List<ScriptFile> files = Objects.requireNonNull(run.script()).files();
-    if (files.size() >= ScriptLimits.MAX_FILES
-        && files.stream().noneMatch(file -> file.name().equals(name))) {
-      throw new TrainyardException(
-          ErrorCode.ILLEGAL_TRANSITION,
-          "A run can keep at most " + ScriptLimits.MAX_FILES + " files.");
-    }
+    var _ = makingRoom(run, name);
     archives.checkRoomFor(run, name, Files.size(content));
     BlobRecord blob =
         blobs.putVerified(
@@ -188,14 +219,45 @@ public record ScriptService(
                 run.id(),
                 BlobRecord.ATTEMPT,
                 Integer.toString(run.attemptNumber())));
-    ScriptFile file = new ScriptFile(name, blob.id(), blob.rawBytes());
-    tracker.append(new ScriptEvent.ScriptUpdated(runId, null, file, null, null));
+    ScriptFile file = new ScriptFile(name, blob.id(), blob.rawBytes(), modifiedAt);
+    synchronized (tracker.inbox(run)) {
+      makingRoom(started(sender), name).ifPresent(oldest -> removeFile(sender, oldest.name()));
+      tracker.append(new ScriptEvent.ScriptUpdated(run.id(), null, file, null, null));
+    }
     return file;
   }
 
+  /** In a full run, the oldest file of an earlier attempt gives way, or no checkpoint could follow. */
+  private static Optional<ScriptFile> makingRoom(Run run, String name) {
+    List<ScriptFile> files = run.files();
+    if (files.size() < ScriptLimits.MAX_FILES
+        || files.stream().anyMatch(file -> file.name().equals(name))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Objects.requireNonNull(run.script()).earlier().stream()
+            .flatMap(attempt -> attempt.files().stream())
+            .filter(file -> !file.describesRun() && files.contains(file))
+            .min(Comparator.comparingLong(file -> Objects.requireNonNullElse(file.modifiedAt(), 0L)))
+            .orElseThrow(() ->
+                new TrainyardException(
+                    ErrorCode.ILLEGAL_TRANSITION,
+                    "A run can keep at most " + ScriptLimits.MAX_FILES + " files.")));
+  }
+
   @Override
-  public ScriptFile file(String runId, String name) {
-    return Objects.requireNonNull(script(runId).script()).files().stream()
+  public void removeFile(Sender sender, String name) {
+    synchronized (tracker.inbox(started(sender))) {
+      if (started(sender).files().stream().anyMatch(file -> file.name().equals(name))) {
+        tracker.append(new ScriptEvent.ScriptFilesRemoved(sender.runId(), List.of(name)));
+      }
+    }
+  }
+
+  @Override
+  public ScriptFile file(String runId, @Nullable Integer attempt, String name) {
+    ScriptView script = Objects.requireNonNull(script(runId).script());
+    return (attempt == null ? script.files() : script.earlier(attempt).files()).stream()
         .filter(file -> file.name().equals(name))
         .findFirst()
         .orElseThrow(() ->
@@ -221,9 +283,15 @@ public record ScriptService(
   }
 
   /** An imported run has not started here, so it takes no reports either. */
-  private Run started(String runId) {
+  private Run started(Sender sender) {
+    String runId = sender.runId();
     Run run = script(runId);
-    if (run.lastAttempt().map(Attempt::started).isEmpty()) {
+    Integer attempt = sender.attempt();
+    if (attempt == null ? run.resumed() != null : attempt != run.attemptNumber()) {
+      throw new TrainyardException(
+          ErrorCode.ILLEGAL_TRANSITION,
+          "Run " + runId + " has been resumed, and takes nothing more from other attempts.");
+    } else if (run.lastAttempt().map(Attempt::started).isEmpty()) {
       throw new TrainyardException(
           ErrorCode.ILLEGAL_TRANSITION, "Run " + runId + " has not started.");
     }

@@ -1,6 +1,5 @@
 package io.trainyard.node.script;
 
-import io.trainyard.node.search.TrialMeasures;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.series.SeriesSample;
@@ -20,7 +19,9 @@ import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.StateExplanation;
+import io.trainyard.node.search.TrialMeasures;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,11 +41,13 @@ public final class ScriptTracker {
   private final Journal journal;
   private final ScriptTelemetry telemetry;
   private final Clock clock;
+  private final Instant startedAt;
 
   public ScriptTracker(Journal journal, ScriptTelemetry telemetry, Clock clock) {
     this.journal = journal;
     this.telemetry = telemetry;
     this.clock = clock;
+    this.startedAt = clock.instant();
   }
 
   ScriptInbox inbox(Run run) {
@@ -72,6 +75,20 @@ public final class ScriptTracker {
             StateExplanation.of(
                 ReasonCode.SCRIPT_NO_CONTACT, ScriptLimits.FAILURE_WITHOUT_CONTACT.toHours()))
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether the worker of a queued script that has ended without its word may still send
+   * files. After a restart of the cluster, it sends what it could not before.
+   */
+  boolean expectsFiles(Run run) {
+    ScriptInbox inbox = inbox(run);
+    Instant since = run.since().isAfter(startedAt) ? run.since() : startedAt;
+    boolean reports =
+        inbox.summary().isPresent() && inbox.silence().compareTo(ScriptLimits.HEARTBEAT) < 0;
+    return Objects.requireNonNull(run.script()).exitCode() == null
+        && !inbox.hasEnd()
+        && (reports || clock.instant().isBefore(since.plus(ScriptLimits.NO_CONTACT)));
   }
 
   /** Fails the scripts that have been silent for too long, and forgets ended ones. Blocking. */

@@ -251,6 +251,11 @@ class RunServiceTest {
 
   /** Has one log line for each attempt. */
   private static final class FakeHistory implements RunService.History {
+    @Override
+    public MetricSource metricsOfAttempt(Run run, int attempt) {
+      return metrics(run);
+    }
+
     private final List<String> requested = new ArrayList<>();
     private boolean away;
 

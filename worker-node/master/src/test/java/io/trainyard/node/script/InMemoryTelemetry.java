@@ -57,7 +57,7 @@ public final class InMemoryTelemetry implements ScriptTelemetry {
   public SeriesSample series(String runId) {
     SeriesSample sample = new SeriesSample();
     metrics.forEach(
-        metric -> sample.add(metric.sequence(), Objects.requireNonNull(metric.script()).points()));
+        metric -> sample.add(metric.attempt(), metric.sequence(), Objects.requireNonNull(metric.script()).points()));
     return sample;
   }
 

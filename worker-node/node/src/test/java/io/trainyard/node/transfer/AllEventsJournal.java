@@ -38,7 +38,10 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.script.Resumption;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchMethod;
@@ -168,6 +171,15 @@ public final class AllEventsJournal {
             new ScriptSummary(7, Map.of("loss", 0.5), "loss", List.of()),
             null),
         RunScenario.file("script", "weights.pt", "f".repeat(64), 100),
+        RunScenario.file("script", "old.pt", "e".repeat(64), 100),
+        new ScriptEvent.ScriptFilesRemoved("script", List.of("old.pt")),
+        RunScenario.end("script", RunState.FAILED, 1),
+        new ScriptEvent.ScriptResumed(
+            "script",
+            (ScriptRunSpec) RunScenario.script("script", null).spec(),
+            List.of(new ScriptFile("weights.pt", "f".repeat(64), 100)),
+            new Resumption(1, 0, 1, new Resumption.Steps(-1, 7), List.of(), List.of("key")),
+            List.of()),
         RunScenario.end("script", RunState.SUCCEEDED, 0));
   }
 

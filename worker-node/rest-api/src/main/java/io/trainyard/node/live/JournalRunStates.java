@@ -9,9 +9,11 @@ import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.JournalEntry;
+import io.trainyard.node.run.ResumeRules;
 import io.trainyard.node.run.Run;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,7 @@ public record JournalRunStates(Journal journal) {
       RunStateChange current, @Nullable StreamPosition metrics, @Nullable StreamPosition logs) {}
 
   Optional<RunSummary> find(String runId) {
-    return journal.registry().find(runId).map(JournalRunStates::summary);
+    return journal.registry().find(runId).filter(run -> !ResumeRules.isKnownInPart(run)).map(JournalRunStates::summary);
   }
 
   /** Returns which metrics and log lines of the run count; all of them if the run is unknown. */
@@ -41,25 +43,25 @@ public record JournalRunStates(Journal journal) {
    * called before the journal is replayed, it misses only changes that are older than {@link
    * #firstReported}. The listeners must not block.
    *
-   * @param onOldEnd called with the id of each run that ended before that
+   * @param onOldChange called for each change before that, with the id and whether the run has ended
    */
-  void listen(Consumer<RunStateChange> onChange, Consumer<String> onOldEnd) {
+  void listen(Consumer<RunStateChange> onChange, BiConsumer<String, Boolean> onOldChange) {
     journal.listen((entry, decision, registry) -> {
       if (decision.counted()
           && entry.event() instanceof JournalEvent.RunEvent event
           && !changesNoState(event)) {
-        registry.find(event.runId()).ifPresent(run -> report(run, entry, onChange, onOldEnd));
+        registry.find(event.runId()).ifPresent(run -> report(run, entry, onChange, onOldChange));
       }
     });
   }
 
   /** A starting node replays many more changes than it keeps for its streams. */
   private void report(
-      Run run, JournalEntry entry, Consumer<RunStateChange> onChange, Consumer<String> onOldEnd) {
+      Run run, JournalEntry entry, Consumer<RunStateChange> onChange, BiConsumer<String, Boolean> onOldChange) {
     if (entry.offset() >= firstReported()) {
       onChange.accept(change(run, entry));
-    } else if (run.hasEnded()) {
-      onOldEnd.accept(run.id());
+    } else {
+      onOldChange.accept(run.id(), run.hasEnded());
     }
   }
 
@@ -75,6 +77,7 @@ public record JournalRunStates(Journal journal) {
         || event instanceof JournalEvent.Annotated
         || event instanceof JournalEvent.TrialReported
         || event instanceof ScriptEvent.ScriptStarted
+        || event instanceof ScriptEvent.ScriptFilesRemoved
         || event instanceof ScriptEvent.ScriptUpdated;
   }
 

@@ -7,6 +7,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.EventStreams;
+import io.trainyard.node.service.EventStreams.Subscriber;
+import io.trainyard.node.service.EventStreams.Subscription;
 import io.trainyard.node.time.ExecutorShutdown;
 import io.trainyard.store.log.LogException;
 import io.trainyard.store.log.RecordLog;
@@ -81,7 +83,7 @@ public final class LiveStream implements EventStreams, AutoCloseable {
       declared.put(event, meters.counter(MetricNames.LIVE_DECLARED, MetricNames.EVENT, event));
     }
     Gauge.builder(MetricNames.LIVE_STREAMS, subscriptions, Set::size).register(meters);
-    states.listen(this::publishChange, recentChanges::addOldEnd);
+    states.listen(this::publishChange, recentChanges::setEnded);
   }
 
   /**

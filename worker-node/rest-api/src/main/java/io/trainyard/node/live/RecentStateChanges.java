@@ -19,8 +19,8 @@ final class RecentStateChanges {
     for (LiveEvent event : change) {
       events.addLast(event);
       next = event.next();
-      if (event.endsRun() && event.runId() != null) {
-        ended.add(event.runId());
+      if (event.runId() != null) {
+        setEnded(event.runId(), change.stream().anyMatch(LiveEvent::endsRun));
       }
     }
     while (events.size() > MAX_EVENTS) {
@@ -28,9 +28,9 @@ final class RecentStateChanges {
     }
   }
 
-  /** Notes that a run has ended with a change that is not kept. */
-  synchronized void addOldEnd(String runId) {
-    ended.add(runId);
+  /** Notes a change, also one that is not kept. A script can be resumed after its end. */
+  synchronized void setEnded(String runId, boolean hasEnded) {
+    var _ = hasEnded ? ended.add(runId) : ended.remove(runId);
   }
 
   /** Notes that the changes before this position were never added. */
@@ -58,6 +58,15 @@ final class RecentStateChanges {
   synchronized ChangesSince since(StreamScope scope, long cursor) {
     List<LiveEvent> after =
         events.stream().filter(e -> e.next() > cursor && scope.shows(e)).toList();
-    return new ChangesSince(after, Math.max(next, cursor), cursor >= completeFrom);
+    return new ChangesSince(
+        scope.runId() == null ? after : withoutEarlierEnds(after),
+        Math.max(next, cursor),
+        cursor >= completeFrom);
+  }
+
+  /** Whoever follows a resumed script would take the end of an earlier attempt for that of the run. */
+  private static List<LiveEvent> withoutEarlierEnds(List<LiveEvent> changes) {
+    long goesOn = changes.stream().filter(e -> !e.endsRun()).mapToLong(LiveEvent::next).max().orElse(0);
+    return changes.stream().filter(e -> !e.endsRun() || e.next() > goesOn).toList();
   }
 }

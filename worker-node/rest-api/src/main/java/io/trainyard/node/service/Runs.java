@@ -93,6 +93,9 @@ public interface Runs {
 
   MetricSource metrics(String runId);
 
+  /** Returns all metrics of one attempt, also those that no longer count. */
+  MetricSource metricsOfAttempt(String runId, int attempt);
+
   /**
    * Returns all epochs of the run, and a selection of its other metrics for a chart, in about the
    * same time for a run of any length.

@@ -1,6 +1,7 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
@@ -19,6 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** The runs of users' scripts, by their ids. Blocking; failures are TrainyardExceptions. */
 public interface Scripts {
   /**
+   * Who reports for a run. After a resume, the senders of earlier attempts get 409.
+   *
+   * @param attempt null for the time before any resume
+   */
+  record Sender(String runId, @Nullable Integer attempt) {}
+
+  /**
    * Begins the run of a script, or queues it.
    *
    * @param person null for the host
@@ -26,26 +34,37 @@ public interface Scripts {
    */
   RunView begin(ScriptRequest request, @Nullable String person, @Nullable String idempotencyKey);
 
+  /** Continues the run of a script that its user has started, and now starts again. */
+  RunView beginAgain(
+      String runId, ScriptRequest request, @Nullable String person, @Nullable String idempotencyKey);
+
+  /** Queues a script that has ended again, or resumes any paused run. */
+  RunView resume(
+      String runId, ResumeRequest request, @Nullable String person, @Nullable String idempotencyKey);
+
   /** Stores the zip file of a folder or of data for a job of this person. */
   ScriptArchive storeArchive(Path zip, Person person) throws IOException;
 
   /** Throws NOT_FOUND unless the person has sent this archive. */
   ScriptArchive archive(String id, @Nullable String person);
 
-  ScriptReceipt report(String runId, ScriptReport report);
+  ScriptReceipt report(Sender sender, ScriptReport report);
 
   /** Returns the run of a training of the command whose own run this is. It begins if necessary. */
-  RunView training(String runId, ScriptTraining training);
+  RunView training(Sender sender, ScriptTraining training);
 
-  RunView end(String runId, ScriptEnd end);
+  RunView end(Sender sender, ScriptEnd end);
 
   RunMedia media(String runId);
 
   ScriptMediaList media(String runId, String name, long step);
 
-  ScriptFile storeFile(String runId, String name, Path content) throws IOException;
+  ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt) throws IOException;
 
-  ScriptFile file(String runId, String name);
+  void removeFile(Sender sender, String name);
+
+  /** Returns a file of the run, or with an attempt the one that this has left. */
+  ScriptFile file(String runId, @Nullable Integer attempt, String name);
 
   void copyTo(ScriptFile file, OutputStream out) throws IOException;
 }

@@ -2,6 +2,7 @@ package io.trainyard.node.team;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
@@ -9,6 +10,7 @@ import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.node.run.Attempt;
+import io.trainyard.node.run.ResumeRules;
 import io.trainyard.node.run.Run;
 import io.trainyard.system.script.TrainingIds;
 import java.util.ArrayList;
@@ -34,14 +36,26 @@ public record Caller(Person person, boolean lends, @Nullable String computer) {
   public static final Caller PROGRAM =
       new Caller(new Person(Person.HOST, Role.VIEWER, null, null, List.of()), false, null);
 
-  /** Whether it is the computer on which a worker has claimed this queued script. */
-  boolean runs(Run run) {
-    return computer != null
-        && run.job().isPresent()
-        && run.lastAttempt()
-            .map(Attempt::owner)
-            .filter(owner -> JoinedWorkers.include(owner.workerId(), computer))
-            .isPresent();
+  /**
+   * Whether it is the computer on which a worker has claimed this attempt of a queued script. That
+   * of an earlier attempt is admitted, so that it learns of the resume and stops sending.
+   *
+   * @param attempt as the request names it; null for the time before any resume
+   */
+  boolean runs(Run run, @Nullable String attempt) {
+    Resumption resumed = run.resumed();
+    return claimed(run)
+        .anyMatch(number ->
+            attempt != null
+                ? attempt.equals(Integer.toString(number))
+                : resumed == null ? number == run.attemptNumber() : number <= resumed.afterAttempt());
+  }
+
+  private IntStream claimed(Run run) {
+    return run.attempts().stream()
+        .filter(it -> computer != null && it.owner() != null && run.job().isPresent() && JoinedWorkers.include(it.owner().workerId(), computer))
+        .filter(it -> it.started() != null || it.number() == run.attemptNumber())
+        .mapToInt(Attempt::number);
   }
 
   /** Whether it runs the queued script of which this run is a further training. */
@@ -50,10 +64,10 @@ public record Caller(Person person, boolean lends, @Nullable String computer) {
     return run.spec().tags().stream()
         .filter(tag -> tag.startsWith(ScriptTraining.GROUP))
         .flatMap(tag -> runs.apply(tag.substring(ScriptTraining.GROUP.length())).stream())
-        .filter(this::runs)
-        .anyMatch(first ->
+        .flatMap(first -> claimed(first).mapToObj(number -> ResumeRules.commandOf(first, number)))
+        .anyMatch(command ->
             IntStream.rangeClosed(2, ScriptTraining.MAX_NUMBER)
-                .anyMatch(number -> TrainingIds.of(first.id(), number).equals(run.id())));
+                .anyMatch(number -> TrainingIds.of(command, number).equals(run.id())));
   }
 
   public String name() {

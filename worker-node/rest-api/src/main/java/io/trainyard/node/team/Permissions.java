@@ -24,13 +24,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether a person may call a route, and records what must leave a trace. Thread-safe. */
 public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploads) {
   /** All that a computer may do with the script of another person, which it runs. */
   private static final Set<Route> OF_RUNNING_COMPUTER =
       Set.of(
-          Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_END, Route.SCRIPT_TRAINING);
+          Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_FILE_REMOVE, Route.SCRIPT_END, Route.SCRIPT_TRAINING);
 
   public People people() {
     return storage.people();
@@ -58,7 +59,7 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
     if (!caller.isHost()) {
       storage.actions().record(Code.PERSON_JOINED, caller.name(), caller.name());
     }
-    Optional<Run> hosted = hostedRun(route, caller, path);
+    Optional<Run> hosted = hostedRun(route, caller, path, query.get("attempt"));
     if (hosted.isPresent()) {
       if (route.stores()) {
         people().find(hosted.get().person()).ifPresent(owner -> storage.checkRoomFor(owner, 0));
@@ -97,13 +98,13 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
         () -> event.ifPresent(code -> storage.actions().record(code, caller.name(), subject)));
   }
 
-  private Optional<Run> hostedRun(Route route, Caller caller, Map<String, String> path) {
+  private Optional<Run> hostedRun(Route route, Caller caller, Map<String, String> path, @Nullable String attempt) {
     RunRegistry registry = storage.registry().get();
     return Optional.ofNullable(path.get("run"))
         .filter(id -> OF_RUNNING_COMPUTER.contains(route))
         .flatMap(registry::find)
         .filter(run ->
-            caller.runs(run)
+            caller.runs(run, attempt)
                 || (route != Route.SCRIPT_TRAINING && caller.runsGroupOf(run, registry::find)));
   }
 

@@ -12,6 +12,7 @@ import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunBlobIds;
 import io.trainyard.node.run.RunRegistry;
 import java.util.Comparator;
 import java.util.List;
@@ -127,6 +128,10 @@ public record StorageLimit(
     RunResult result = run.result();
     return (result != null && run.hasModel() ? result.modelBytes() : 0)
         + run.checkpoints().newest().map(Checkpoint::bytes).orElse(0L)
-        + run.files().stream().mapToLong(ScriptFile::bytes).sum();
+        + RunBlobIds.keptFiles(run)
+            .map(file -> Map.entry(file.id(), file.bytes()))
+            .distinct()
+            .mapToLong(Map.Entry::getValue)
+            .sum();
   }
 }

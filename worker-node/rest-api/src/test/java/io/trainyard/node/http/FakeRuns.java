@@ -192,4 +192,9 @@ record FakeRuns(FakeBackend backend) implements Runs {
   public LogHistory logs(String runId, int limit) {
     return backend.answer("logs " + runId + " " + limit, Route.RUN_LOGS, LogHistory.class);
   }
+
+  @Override
+  public MetricSource metricsOfAttempt(String runId, int attempt) {
+    return metrics(runId);
+  }
 }

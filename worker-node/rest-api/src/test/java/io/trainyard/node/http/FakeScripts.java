@@ -2,6 +2,7 @@ package io.trainyard.node.http;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
@@ -25,18 +26,18 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   }
 
   @Override
-  public ScriptReceipt report(String runId, ScriptReport report) {
-    return backend.answer("report " + runId, Route.SCRIPT_BATCHES, ScriptReceipt.class);
+  public ScriptReceipt report(Sender sender, ScriptReport report) {
+    return backend.answer("report " + sender.runId(), Route.SCRIPT_BATCHES, ScriptReceipt.class);
   }
 
   @Override
-  public RunView training(String runId, ScriptTraining training) {
-    return backend.answer("training " + runId, Route.SCRIPT_TRAINING, RunView.class);
+  public RunView training(Sender sender, ScriptTraining training) {
+    return backend.answer("training " + sender.runId(), Route.SCRIPT_TRAINING, RunView.class);
   }
 
   @Override
-  public RunView end(String runId, ScriptEnd end) {
-    return backend.answer("end " + runId, Route.SCRIPT_END, RunView.class);
+  public RunView end(Sender sender, ScriptEnd end) {
+    return backend.answer("end " + sender.runId(), Route.SCRIPT_END, RunView.class);
   }
 
   @Override
@@ -51,12 +52,12 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   }
 
   @Override
-  public ScriptFile storeFile(String runId, String name, Path content) {
+  public ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt) {
     return backend.answer("store " + name, Route.SCRIPT_FILE_STORE, ScriptFile.class);
   }
 
   @Override
-  public ScriptFile file(String runId, String name) {
+  public ScriptFile file(String runId, @Nullable Integer attempt, String name) {
     return new ScriptFile(name, "0".repeat(64), 1);
   }
 
@@ -73,5 +74,20 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   @Override
   public ScriptArchive archive(String id, @Nullable String person) {
     return backend.answer("archive " + id, Route.SCRIPT_ARCHIVE, ScriptArchive.class);
+  }
+
+  @Override
+  public RunView beginAgain(String runId, ScriptRequest request, @Nullable String person, @Nullable String key) {
+    return backend.answer("begin again " + runId, Route.SCRIPT_BEGIN, RunView.class);
+  }
+
+  @Override
+  public RunView resume(String runId, ResumeRequest request, @Nullable String person, @Nullable String key) {
+    return backend.answer("resume " + runId, Route.RUN_RESUME, RunView.class);
+  }
+
+  @Override
+  public void removeFile(Sender sender, String name) {
+    var _ = backend.answer("remove file " + name, Route.SCRIPT_FILE_STORE, ScriptFile.class);
   }
 }

@@ -47,7 +47,7 @@ class MasterRoutesTest extends MasterRoutesFixture {
     byte[] body = Golden.request(route).orElse(new byte[0]);
     String query =
         switch (route) {
-          case SCRIPT_FILE_STORE -> "?name=a.pt";
+          case SCRIPT_FILE_STORE, SCRIPT_FILE_REMOVE -> "?name=a.pt";
           case SERIES -> "?run=cnn&name=loss";
           case RUN_MEDIA_STEP -> "?name=samples&step=200";
           default -> "";

@@ -6,9 +6,13 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Rights;
@@ -54,10 +58,10 @@ class CallerTest {
     Person alice = new Person("alice", Role.VIEWER, null, null, List.of());
 
     assertThat(scenario.registry().runs().values())
-        .filteredOn(new Caller(alice, true, "desk")::runs)
+        .filteredOn(run -> new Caller(alice, true, "desk").runs(run, null))
         .containsExactly(scenario.run("script"));
-    assertThat(new Caller(alice, true, "laptop").runs(scenario.run("script"))).isFalse();
-    assertThat(new Caller(alice, false, null).runs(scenario.run("script"))).isFalse();
+    assertThat(new Caller(alice, true, "laptop").runs(scenario.run("script"), null)).isFalse();
+    assertThat(new Caller(alice, false, null).runs(scenario.run("script"), null)).isFalse();
   }
 
   @ParameterizedTest
@@ -80,6 +84,28 @@ class CallerTest {
         new Caller(new Person("alice", Role.VIEWER, null, null, List.of()), true, computer);
 
     assertThat(caller.runsGroupOf(scenario.run(id), scenario.registry()::find)).isEqualTo(may);
+  }
+
+  @Test
+  void theComputerOfAnEarlierAttemptCannotReportForALaterOne() {
+    RunScenario scenario = new RunScenario();
+    Owner desk = scenario.worker("desk-worker-1");
+    Owner laptop = scenario.worker("laptop-worker-1");
+    var resumption = new Resumption(1, 0, 0, new Resumption.Steps(-1, -1), List.of(), List.of());
+    scenario
+        .script("script", "bob", 0)
+        .opened("script", 1)
+        .claimed("script", desk)
+        .then(RunScenario.end("script", RunState.FAILED, 1))
+        .then(new ScriptEvent.ScriptResumed("script", RunScenario.scriptSpec("bob", 0), List.of(), resumption, List.of()))
+        .opened("script", 2)
+        .then(new JournalEvent.Claimed("script", 2, laptop));
+    Person alice = new Person("alice", Role.VIEWER, null, null, List.of());
+
+    assertThat(List.of("desk", "laptop"))
+        .filteredOn(computer -> new Caller(alice, true, computer).runs(scenario.run("script"), "2"))
+        .containsExactly("laptop");
+    assertThat(new Caller(alice, true, "desk").runs(scenario.run("script"), null)).isTrue();
   }
 
   @Test

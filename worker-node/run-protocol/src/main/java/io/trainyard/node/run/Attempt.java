@@ -2,6 +2,7 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param worker the worker it was opened for, then the one that claimed it
  * @param started the counted Started event, which says where the telemetry begins; null for an
  *     imported run
- * @param resumedFrom the iteration at which it started; null before the start
+ * @param resumedFrom the iteration at which it started; null before the start, and for a script
  * @param lastIteration the last iteration that counts; null while the attempt is active or if
  *     unknown
  */
@@ -58,5 +59,16 @@ public record Attempt(
   Attempt closed(Outcome how, @Nullable String reason, Instant at, @Nullable Long last) {
     return new Attempt(
         number, worker, owner, how, reason, openedAt, started, resumedFrom, startedAt, at, last);
+  }
+
+  /** Trainyard does not know at which step a script goes on. */
+  Attempt ofScript(boolean setAside) {
+    Long last = setAside ? Counting.SET_ASIDE : null;
+    return new Attempt(
+        number, worker, owner, outcome, why, openedAt, started, null, startedAt, endedAt, last);
+  }
+
+  public boolean isSetAside() {
+    return lastIteration != null && lastIteration == Counting.SET_ASIDE;
   }
 }

@@ -57,6 +57,9 @@ public final class JournalReducer {
     if (event instanceof SearchEvent ofSearch) {
       return SearchRules.apply(next, entry, ofSearch);
     }
+    if (event instanceof ScriptEvent.ScriptResumed resumed && !next.isIdTaken(resumed.runId())) {
+      return ResumeRules.applyToUnknown(next, entry, resumed);
+    }
     return next.find(((RunEvent) event).runId())
         .map(run -> applyToRun(new RunEventContext(next, run, entry)))
         .orElseGet(() -> new Transition(next, new EventDecision.UnknownRun()));
@@ -80,7 +83,7 @@ public final class JournalReducer {
     if (phase instanceof RunPhase.Owned owned) {
       return OwnerEventRules.apply(context, owned);
     }
-    // R7: a run that has ended does not change any more.
+    // R7: a run that has ended does not change any more, unless it is a script (R17).
     return context.ignored(
         phase instanceof RunPhase.Paused ? "the run is paused" : "the run has ended");
   }

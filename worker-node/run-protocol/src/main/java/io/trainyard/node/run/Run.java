@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
@@ -115,6 +116,11 @@ public record Run(
     return script == null ? List.of() : script.files();
   }
 
+  /** Returns null unless it is a script that has been resumed. */
+  public @Nullable Resumption resumed() {
+    return script == null ? null : script.resumed();
+  }
+
   /** Returns empty unless it is a script that the cluster runs. */
   public Optional<ScriptJob> job() {
     return spec().asScript().map(ScriptSpec::job);
@@ -214,7 +220,9 @@ public record Run(
     Counting counting = Counting.EVERYTHING;
     for (Attempt attempt : attempts) {
       Started started = attempt.started();
-      if (started != null) {
+      if (attempt.isSetAside()) {
+        counting = counting.ended(attempt.number(), Counting.SET_ASIDE);
+      } else if (started != null && !isScript()) {
         counting =
             counting.started(attempt.number(), started.resumedFrom(), started.logs().offset());
         Long last = attempt.lastIteration();
@@ -234,7 +242,11 @@ public record Run(
   }
 
   Run withLastAttempt(Attempt changed) {
-    return with(attempts.with(attempts.size() - 1, changed));
+    return with(attempts.with(attempts.size() - 1, isScript() ? changed.ofScript(false) : changed));
+  }
+
+  Run with(RunSpec next) {
+    return copy(parts -> parts.submission = submission.with(next));
   }
 
   Run with(RunStatus next) {

@@ -35,6 +35,15 @@ public final class RunBlobIds {
   /** Returns the files of a script, and the folder and data that a retry needs. */
   public static Stream<String> ofScript(Run run) {
     return Stream.concat(
-        run.files().stream().map(ScriptFile::id), run.job().stream().flatMap(ScriptJob::archives));
+        keptFiles(run).map(ScriptFile::id), run.job().stream().flatMap(ScriptJob::archives));
+  }
+
+  /** Returns the files of a script together with those of its earlier attempts. */
+  public static Stream<ScriptFile> keptFiles(Run run) {
+    Stream<ScriptFile> earlier =
+        Stream.ofNullable(run.script())
+            .flatMap(script -> script.earlier().stream())
+            .flatMap(attempt -> attempt.files().stream());
+    return Stream.concat(run.files().stream(), earlier);
   }
 }

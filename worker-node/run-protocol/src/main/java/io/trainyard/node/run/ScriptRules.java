@@ -31,10 +31,10 @@ final class ScriptRules {
 
   private ScriptRules() {}
 
-  /** A script that its user has started needs no worker. Its one attempt holds its telemetry. */
+  /** A script that its user has started needs no worker. Its attempt holds its telemetry. */
   static Run tracked(Run submitted, ScriptSpec script, Instant at) {
     Attempt attempt =
-        Attempt.open(1, computerOf(script), at).claimed(new Owner(computerOf(script), 0));
+        Attempt.open(submitted.attemptNumber() + 1, computerOf(script), at).claimed(new Owner(computerOf(script), 0));
     return submitted
         .with(submitted.attempts().plus(attempt))
         .enterPhase(new RunPhase.Tracked(), at, running(script).sentence());
@@ -56,6 +56,12 @@ final class ScriptRules {
       return start(context, started);
     } else if (event instanceof ScriptEvent.ScriptUpdated updated) {
       return update(context, script, updated);
+    } else if (event instanceof ScriptEvent.ScriptResumed resumed) {
+      return ResumeRules.apply(context, script, resumed);
+    } else if (event instanceof ScriptEvent.ScriptFilesRemoved removed) {
+      List<ScriptFile> rest =
+          script.files().stream().filter(file -> !removed.names().contains(file.name())).toList();
+      return context.counted(context.run().with(script.withFiles(rest)));
     }
     return end(context, script, (ScriptEvent.ScriptEnded) event);
   }
@@ -70,7 +76,7 @@ final class ScriptRules {
     var started =
         new JournalEvent.Started(
             event.runId(),
-            1,
+            attempt.number(),
             Objects.requireNonNull(attempt.owner()),
             0,
             event.metrics(),

@@ -35,4 +35,9 @@ public record Submission(
     return new Submission(
         runId, offset, submittedAt, spec, requestHash, parent, startFrom, origin, null, given);
   }
+
+  Submission with(RunSpec other) {
+    return new Submission(
+        runId, offset, submittedAt, other, requestHash, parent, startFrom, origin, trial, given);
+  }
 }

@@ -12,6 +12,7 @@ import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.script.Secrets;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.Metric.WorkerLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -115,6 +116,10 @@ final class BatchCutter {
     reserve(size);
     points.add(point);
     lastStep = Math.max(lastStep, point.step());
+  }
+
+  synchronized void continueAt(long step) {
+    lastStep = Math.max(lastStep, step);
   }
 
   /** For values that are measured by the clock, and must not change the step of the run. */

@@ -33,7 +33,8 @@ final class FurtherSink implements ScriptSink {
 
   @Override
   public Optional<String> id() {
-    return first.id().map(id -> TrainingIds.of(id, number));
+    String attempt = first.resumedAttempt().map(it -> "." + it).orElse("");
+    return first.id().map(id -> TrainingIds.of(id + attempt, number));
   }
 
   /** Its sender knows no other training than its own. */

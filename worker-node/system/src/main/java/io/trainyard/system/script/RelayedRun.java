@@ -2,6 +2,7 @@ package io.trainyard.system.script;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.system.file.Digests;
@@ -26,6 +27,7 @@ final class RelayedRun {
   private final BatchCutter batches;
   private final Precedence precedence;
   private RunLabels labels = RunLabels.NONE;
+  private volatile Resumption.Steps earlierSteps = new Resumption.Steps(-1, -1);
 
   RelayedRun(Spool spool, ScriptSink sink, String secret) {
     this.spool = spool;
@@ -61,6 +63,15 @@ final class RelayedRun {
 
   BatchCutter batches() {
     return batches;
+  }
+
+  void continueAfter(Resumption.Steps steps) {
+    earlierSteps = steps;
+    batches.continueAt(Math.max(steps.automatic(), steps.own()));
+  }
+
+  Resumption.Steps earlierSteps() {
+    return earlierSteps;
   }
 
   /** A tag of MLflow has a value. One that is too long for a tag of ours becomes a setting. */

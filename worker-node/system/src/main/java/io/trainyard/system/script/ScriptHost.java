@@ -1,6 +1,7 @@
 package io.trainyard.system.script;
 
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.Secrets;
@@ -79,6 +80,11 @@ public final class ScriptHost implements AutoCloseable {
   /** Masks the secrets of this command, and these values, in the output, settings and reason. */
   public void hide(List<String> command, Map<String, String> variables) {
     batches.hide(Secrets.hiding(command, variables));
+  }
+
+  /** Lets the first run count on from the steps of its earlier attempts. */
+  public void continueAfter(Resumption.Steps steps) {
+    group.first().continueAfter(steps);
   }
 
   public ScriptEnd run(ScriptLaunch launch) throws InterruptedException {

@@ -31,9 +31,19 @@ public interface ScriptSink {
     return Optional.empty();
   }
 
+  /** Returns the number of the attempt if the run has been resumed. Never blocks. */
+  default Optional<Integer> resumedAttempt() {
+    return Optional.empty();
+  }
+
   ScriptReceipt report(ScriptReport report);
 
   void storeFile(String name, Path content);
+
+  /** Only the sink of a queued script's first run removes files. */
+  default void removeFile(String name) {
+    throw new TrainyardException(ErrorCode.INVALID_REQUEST, "It removes no files.");
+  }
 
   /**
    * Returns the files to send once the script has ended, by their names and in that order.

@@ -83,7 +83,7 @@ final class TrainyardRoutes {
                     .withAll(Objects.requireNonNullElse(request.tags(), List.of())));
     String id = UUID.randomUUID().toString();
     senders.put(id, new Sender(run, source));
-    return answer(run, Map.of("runId", id));
+    return answer(run, Map.of("runId", id, "steps", run.earlierSteps()));
   }
 
   Object report(String id, ScriptReport report) {

@@ -82,6 +82,31 @@ final class ThinnedCurve {
     }
   }
 
+  /**
+   * Returns it without the values from this step on. Of a thinned curve, the count and the means
+   * are then estimates.
+   */
+  ThinnedCurve before(long step) {
+    if (highestStep() < step) {
+      return this;
+    }
+    ThinnedCurve rest = new ThinnedCurve();
+    List<Double> means = meansAround(kept);
+    for (int i = 0; i < kept.size(); i++) {
+      Logged point = kept.get(i);
+      if (point.step() < step) {
+        long share = point.index() - (i == 0 ? -1 : kept.get(i - 1).index());
+        rest.add(new Bucket(point.step(), means.get(i), share), point.value());
+      }
+    }
+    return rest;
+  }
+
+  /** Returns -1 without values. */
+  long highestStep() {
+    return kept.stream().mapToLong(Logged::step).max().orElse(-1);
+  }
+
   double last() {
     return kept.getLast().value();
   }

@@ -14,6 +14,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,8 +31,8 @@ class SeriesSampleTest {
     SeriesSample sample = new SeriesSample();
     for (int step = 0; step < values.length; step++) {
       List<ScriptPoint> points = List.of(new ScriptPoint(step, 0, Map.of("x", values[step])));
-      sample.add(step + 1L, points);
-      sample.add(1L + random.nextInt(step + 1), points);
+      sample.add(1, step + 1L, points);
+      sample.add(1, 1L + random.nextInt(step + 1), points);
       if (random.nextInt(1_000) == 0) {
         sample = SeriesSample.of(Json.read(Json.bytes(sample.stored()), SeriesSample.Stored.class));
       }
@@ -75,7 +78,7 @@ class SeriesSampleTest {
     SeriesSample master = logged(step -> step % 1_000 == 500 ? 49 + step / 500 : 1);
     SeriesSample window = SeriesSample.of(new RunSeries(1, master.curves(1_000), null, null));
 
-    window.add(2, Collections.nCopies(5_000, new ScriptPoint(5_000, 0, Map.of("x", 1.0))));
+    window.add(1, 2, Collections.nCopies(5_000, new ScriptPoint(5_000, 0, Map.of("x", 1.0))));
 
     RunSeries.Curve curve = window.curve("x");
     assertThat(curve.count()).isEqualTo(10_000);
@@ -85,11 +88,36 @@ class SeriesSampleTest {
 
   private static SeriesSample logged(IntToDoubleFunction value) {
     SeriesSample sample = new SeriesSample();
-    sample.add(
+    sample.add(1, 
         1,
         IntStream.range(0, 5_000)
             .mapToObj(step -> new ScriptPoint(step, 0, Map.of("x", value.applyAsDouble(step))))
             .toList());
     return sample;
+  }
+
+  @RepeatedTest(20)
+  void aLaterAttemptHidesEarlierValuesOfItsNamesFromItsFirstStepOn(RepetitionInfo seed) throws IOException {
+    Random random = new Random(seed.getCurrentRepetition());
+    int end = 2 + random.nextInt(random.nextBoolean() ? 900 : 9_000);
+    int from = random.nextInt(end);
+    SeriesSample first = new SeriesSample();
+    first.add(1, 1, steps(0, end, Map.of("loss", 1.0, "other", 1.0)));
+    first.add(2, 2, steps(from, from + 1, Map.of("loss", 2.0)));
+    SeriesSample sample = SeriesSample.of(Json.read(Json.bytes(first.stored()), SeriesSample.Stored.class));
+
+    sample.add(2, 3, steps(from + 1, from + 10, Map.of("loss", 2.0)));
+
+    RunSeries.Curve loss = sample.curve("loss");
+    assertThat(loss.steps()).isSorted().doesNotHaveDuplicates().endsWith(from + 9L);
+    assertThat(loss.means()).hasSameSizeAs(loss.values());
+    assertThat(loss.count()).isBetween(end < 1_000 ? from + 10L : from - 64L, from + 10L);
+    assertThat(sample.curve("other").count()).isEqualTo(end);
+    assertThat(List.of(sample.counts(1, "loss", from - 1), sample.counts(1, "other", from))).containsOnly(true);
+    assertThat(sample.counts(1, "loss", from)).isFalse();
+  }
+
+  private static List<ScriptPoint> steps(long from, long to, Map<String, Double> values) {
+    return LongStream.range(from, to).mapToObj(step -> new ScriptPoint(step, 0, values)).toList();
   }
 }

@@ -13,15 +13,21 @@ import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.Resumption;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.store.blob.DroppedCheckpoints;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +128,28 @@ class DroppedCheckpointFinderTest {
     assertThat(dropped.ids()).isEmpty();
 
     apply(RunScenario.file("s", "last.pt", "3".repeat(64), 1));
+
+    assertThat(dropped.ids()).containsExactly("2".repeat(64));
+  }
+
+  @Test
+  void keepsTheFileOfAnEarlierAttemptAndFindsARemovedOne() {
+    ScriptFile first = new ScriptFile("last.pt", "1".repeat(64), 1);
+    var steps = new Resumption.Steps(-1, -1);
+    var earlier = new Resumption.Earlier(1, List.of(first), steps, List.of());
+    scenario.tracked("s");
+    apply(RunScenario.file("s", first.name(), first.id(), 1));
+    apply(RunScenario.end("s", RunState.FAILED, 1));
+    apply(
+        new ScriptEvent.ScriptResumed(
+            "s",
+            (ScriptRunSpec) scenario.run("s").spec(),
+            List.of(first),
+            new Resumption(1, 0, 0, steps, List.of(earlier), List.of()),
+            List.of()));
+
+    apply(RunScenario.file("s", first.name(), "2".repeat(64), 1));
+    apply(new ScriptEvent.ScriptFilesRemoved("s", List.of(first.name())));
 
     assertThat(dropped.ids()).containsExactly("2".repeat(64));
   }

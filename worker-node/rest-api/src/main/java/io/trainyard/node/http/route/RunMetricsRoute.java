@@ -3,6 +3,8 @@ package io.trainyard.node.http.route;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.RunSeries;
@@ -100,6 +102,13 @@ public record RunMetricsRoute(
 
   private MetricSource metrics(RouteRequest request) {
     String run = runs.idOf(request.pathParameter("run"));
+    Integer attempt = ScriptRoutes.attempt(request);
+    if (attempt != null && request.queryParameter(POINTS).isPresent()) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "attempt", "Give either attempt or points.");
+    } else if (attempt != null) {
+      return runs.metricsOfAttempt(run, attempt);
+    }
     return request.queryParameter(POINTS).isEmpty()
         ? runs.metrics(run)
         : runs.metrics(

@@ -57,7 +57,6 @@ public record RunRoutes(Runs runs) {
         .withoutContent(Route.RUN_REMOVE, executor, request -> runs.remove(run(request)))
         .onExecutor(Route.RUN_LOGS, executor, this::logs)
         .onExecutor(Route.RUN_PAUSE, executor, request -> accepted(runs.pause(run(request))))
-        .onExecutor(Route.RUN_RESUME, executor, request -> accepted(runs.resume(run(request))))
         .onExecutor(Route.RUN_CANCEL, executor, request -> accepted(runs.cancel(run(request))))
         .onExecutor(Route.RUN_STOP, executor, request -> accepted(runs.stop(run(request))))
         .onExecutor(Route.RUN_STEER, executor, this::steer)

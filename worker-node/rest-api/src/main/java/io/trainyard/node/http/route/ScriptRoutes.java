@@ -4,6 +4,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptLimits;
@@ -22,6 +23,7 @@ import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
 import io.vertx.ext.web.RoutingContext;
 import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Routes for the runs of users' scripts. */
 public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
@@ -31,20 +33,25 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
         .onExecutor(
             Route.SCRIPT_BATCHES,
             executors.scripts(),
-            request -> scripts.report(run(request), request.json(ScriptReport.class)))
+            request -> scripts.report(sender(request), request.json(ScriptReport.class)))
         .onExecutor(
             Route.SCRIPT_TRAINING,
             executors.scripts(),
-            request -> scripts.training(run(request), request.json(ScriptTraining.class)))
+            request -> scripts.training(sender(request), request.json(ScriptTraining.class)))
         .onExecutor(
             Route.SCRIPT_END,
             executors.scripts(),
-            request -> scripts.end(run(request), request.json(ScriptEnd.class)))
+            request -> scripts.end(sender(request), request.json(ScriptEnd.class)))
         .onExecutor(
             Route.SCRIPT_ARCHIVE,
             executors.scripts(),
             request ->
                 scripts.archive(request.pathParameter("archive"), request.admission().submitter()))
+        .onExecutor(Route.RUN_RESUME, executors.scripts(), this::resume)
+        .withoutContent(
+            Route.SCRIPT_FILE_REMOVE,
+            executors.scripts(),
+            request -> scripts.removeFile(sender(request), name(request)))
         .onExecutor(Route.RUN_MEDIA, executors.histories(), request -> scripts.media(run(request)))
         .onExecutor(Route.RUN_MEDIA_STEP, executors.histories(), this::mediaOfStep)
         .onEventLoop(Route.SCRIPT_ARCHIVE_STORE, this::receiveArchive)
@@ -53,12 +60,24 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
   }
 
   private RouteResponse begin(RouteRequest request) {
+    ScriptRequest script = request.json(ScriptRequest.class);
+    String person = request.admission().submitter();
+    String key = request.idempotencyKey();
     RunView run =
-        scripts.begin(
-            request.json(ScriptRequest.class),
-            request.admission().submitter(),
-            request.idempotencyKey());
+        request
+            .queryParameter("run")
+            .map(earlier -> scripts.beginAgain(runs.idOf(earlier), script, person, key))
+            .orElseGet(() -> scripts.begin(script, person, key));
     return RouteResponse.accepted(run).withLocation(Route.RUN.with(run.runId()));
+  }
+
+  private RouteResponse resume(RouteRequest request) {
+    return RouteResponse.accepted(
+        scripts.resume(
+            run(request),
+            request.json(ResumeRequest.class, ResumeRequest.UNCHANGED),
+            request.admission().submitter(),
+            request.idempotencyKey()));
   }
 
   private ScriptMediaList mediaOfStep(RouteRequest request) {
@@ -77,15 +96,34 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
 
   private void send(RoutingContext routing) {
     RouteRequest request = RouteRequest.of(Route.SCRIPT_FILE, routing, new byte[0]);
-    ScriptFile file = scripts.file(run(request), name(request));
+    ScriptFile file = scripts.file(run(request), attempt(request), name(request));
     ResponseOutputStream.sendFile(routing, folders, file.bytes(), out -> scripts.copyTo(file, out));
   }
 
   private void receive(RoutingContext routing) {
     RouteRequest request = RouteRequest.of(Route.SCRIPT_FILE_STORE, routing, new byte[0]);
-    String runId = run(request);
+    Scripts.Sender sender = sender(request);
     String name = name(request);
-    folders.receiveFile(routing, content -> () -> scripts.storeFile(runId, name, content));
+    Long time = request.queryParameter("modifiedAt").map(ScriptRoutes::time).orElse(null);
+    folders.receiveFile(routing, content -> () -> scripts.storeFile(sender, name, content, time));
+  }
+
+  private static long time(String text) {
+    if (!text.matches("\\d{1,15}")) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "modifiedAt", "modifiedAt must be milliseconds since 1970.");
+    }
+    return Long.parseLong(text);
+  }
+
+  private Scripts.Sender sender(RouteRequest request) {
+    return new Scripts.Sender(run(request), attempt(request));
+  }
+
+  static @Nullable Integer attempt(RouteRequest request) {
+    return request.queryParameter("attempt").isEmpty()
+        ? null
+        : request.intParameter("attempt", 1, 1, Integer.MAX_VALUE);
   }
 
   private void receiveArchive(RoutingContext routing) {

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The folder of one queued script. It outlasts its worker, and stays for as long as it has a file
@@ -18,7 +19,13 @@ import java.util.Objects;
  */
 public record ScriptWorkspace(Path path) {
   public String runId() {
-    return path.getFileName().toString();
+    return path.getFileName().toString().replaceFirst("\\.\\d+$", "");
+  }
+
+  /** That of a resumed run is named RUN.ATTEMPT, because the earlier one may have unsent files. */
+  public Optional<Integer> resumedAttempt() {
+    String suffix = path.getFileName().toString().substring(runId().length());
+    return suffix.isEmpty() ? Optional.empty() : Optional.of(Integer.valueOf(suffix.substring(1)));
   }
 
   /** Trainyard's own files, which are no results. */

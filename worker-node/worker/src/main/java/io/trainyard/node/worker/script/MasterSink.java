@@ -6,6 +6,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
@@ -13,29 +14,33 @@ import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.node.config.AuthMode;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.system.script.ScriptSink;
+import io.trainyard.system.script.queue.ScriptWorkspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reports to a master with this computer's token, which the script does not get. */
 public final class MasterSink implements ScriptSink {
   private final TrainyardClient client;
   private final String runId;
+  private final @Nullable Integer attempt;
   private volatile boolean started;
 
-  private MasterSink(TrainyardClient client, String runId) {
+  private MasterSink(TrainyardClient client, String runId, @Nullable Integer attempt) {
     this.client = client;
     this.runId = runId;
+    this.attempt = attempt;
   }
 
-  public static ScriptSink of(NodeConfig node, String runId) {
+  public static ScriptSink of(NodeConfig node, ScriptWorkspace workspace) {
     try {
       String token =
           node.auth() == AuthMode.TOKEN ? Files.readString(node.tokenFile()).strip() : "";
       ClientConfig config = ClientConfig.of(node.master().urls(), token);
-      return new MasterSink(TrainyardClient.ofOwnCluster(config, node.tokenFile()), runId);
+      return new MasterSink(TrainyardClient.ofOwnCluster(config, node.tokenFile()), workspace.runId(), workspace.resumedAttempt().orElse(null));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -57,13 +62,23 @@ public final class MasterSink implements ScriptSink {
   }
 
   @Override
+  public void removeFile(String name) {
+    scripts().removeFile(runId, name);
+  }
+
+  @Override
+  public Optional<Integer> resumedAttempt() {
+    return Optional.ofNullable(attempt);
+  }
+
+  @Override
   public Named label(ScriptTraining training) {
     return Named.of(scripts().training(runId, training));
   }
 
   @Override
   public ScriptSink forRun(String further) {
-    return new MasterSink(client, further);
+    return new MasterSink(client, further, null);
   }
 
   @Override
@@ -74,13 +89,15 @@ public final class MasterSink implements ScriptSink {
   /** A master that is behind this worker in the journal would refuse for good. */
   private ScriptsClient scripts() {
     if (!started) {
-      RunState state = client.runs().find(runId).state();
-      if (state == RunState.QUEUED || state == RunState.STARTING) {
+      RunView run = client.runs().find(runId);
+      if (run.state() == RunState.QUEUED
+          || run.state() == RunState.STARTING
+          || (attempt != null && run.attempt() < attempt)) {
         throw new TrainyardException(
             ErrorCode.MASTER_UNAVAILABLE, "The master has not seen the start yet.");
       }
       started = true;
     }
-    return client.scripts();
+    return client.scripts().ofAttempt(attempt);
   }
 }

@@ -9,6 +9,7 @@ import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.system.file.PatientFiles;
 import io.trainyard.system.script.ScriptSink;
+import io.trainyard.system.script.queue.FileList;
 import io.trainyard.system.script.queue.KeyFiles;
 import io.trainyard.system.script.queue.ScriptWorkspace;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ import java.util.function.Consumer;
  */
 final class ResultSink implements ScriptSink {
   /** The run's other places are for the results, which come last. */
-  private static final int MAX_SAVED = ScriptLimits.MAX_FILES * 3 / 4;
+  static final int MAX_SAVED = ScriptLimits.MAX_FILES * 3 / 4;
 
   private final Set<String> saved = new HashSet<>();
   private final ScriptSink master;
@@ -55,7 +57,41 @@ final class ResultSink implements ScriptSink {
 
   @Override
   public Map<String, Path> collectResults(Consumer<String> leftOut) throws IOException {
-    return sweep().toSend(leftOut);
+    Map<String, Path> results = sweep().toSend(leftOut);
+    StoredCopies copies = StoredCopies.of(workspace);
+    List<String> cut = new ArrayList<>();
+    for (Map.Entry<String, Path> file : results.entrySet()) {
+      if (copies.seemsCutOff(file.getKey(), file.getValue())) {
+        cut.add(file.getKey());
+      }
+    }
+    if (!cut.isEmpty()) {
+      leftOut.accept("Not sent back, because the end of the script may have cut them off: " + FileList.of(cut));
+      cut.forEach(results::remove);
+    }
+    return results;
+  }
+
+  @Override
+  public Optional<Integer> resumedAttempt() {
+    return master.resumedAttempt();
+  }
+
+  /** Stores a copy that was taken while the script runs. It does not count as saved. */
+  void storeSnapshot(String name, Path copy) {
+    master.storeFile(name, copy);
+  }
+
+  /** What the script has handed to {@code run.save} stays, also if it deletes the original. */
+  @Override
+  public void removeFile(String name) {
+    if (!isSaved(name)) {
+      master.removeFile(name);
+    }
+  }
+
+  synchronized boolean isSaved(String name) {
+    return saved.contains(name);
   }
 
   @Override
@@ -134,9 +170,12 @@ final class ResultSink implements ScriptSink {
     // During an outage, this fails before the folder is listed again.
     var _ = report(new ScriptReport(List.of(), null));
     try {
-      sweep()
-          .asUnsent(computer, workspace.script())
+      ScriptResults left = sweep();
+      left.asUnsent(computer, workspace.script())
           .ifPresent(unsent -> report(new ScriptReport(List.of(), unsent)));
+      if (!left.hasWeights()) {
+        StoredCopies.of(workspace).deleted().forEach(this::removeFile);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

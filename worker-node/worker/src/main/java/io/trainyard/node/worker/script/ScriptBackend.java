@@ -5,6 +5,7 @@ import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.worker.AttemptSpec;
@@ -15,6 +16,7 @@ import io.trainyard.system.script.ScriptHost;
 import io.trainyard.system.script.queue.ScriptWorkspace;
 import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +35,7 @@ public final class ScriptBackend implements TrainingBackend {
   private final TrainingBackend engine;
   private final ScriptResources resources;
   private GpuLease reserved = GpuLease.NONE;
+  private @Nullable ScriptView reservedScript;
 
   public ScriptBackend(TrainingBackend engine, ScriptResources resources) {
     this.engine = engine;
@@ -63,6 +66,7 @@ public final class ScriptBackend implements TrainingBackend {
       Optional<GpuLease> lease =
           GpuLease.take(resources.root().resolve("gpus"), scripts().gpus(), job.gpus());
       reserved = lease.orElse(GpuLease.NONE);
+      reservedScript = run.script();
       return lease.isPresent() ? Optional.empty() : Optional.of("had too few free GPUs");
     } catch (IOException e) {
       return Optional.of("cannot reserve GPUs: " + e);
@@ -81,7 +85,7 @@ public final class ScriptBackend implements TrainingBackend {
       return engine.start(attempt, listener);
     }
     engine.help(current -> Optional.empty());
-    ScriptSession session = new ScriptSession(attempt, listener, resources, reserved);
+    ScriptSession session = new ScriptSession(attempt, Objects.requireNonNull(reservedScript), listener, resources, reserved);
     reserved = GpuLease.NONE;
     thread.execute(session);
     return session;

@@ -2,9 +2,11 @@ package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.system.file.PatientFiles;
+import io.trainyard.system.script.queue.FileList;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,8 +15,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,19 +76,61 @@ record ScriptFolder(Path work, ScriptJob job, ScriptResources.Archives archives,
       throws IOException, InterruptedException {
     Path zip = work.resolve("archive.zip");
     steps.say("Fetching " + what + ".");
-    ScriptCache.Pause outage = steps.waiting("The cluster does not answer; trying again.");
-    while (!fetch(what, id, zip)) {
-      outage.pause();
-    }
+    fetch(what, id, zip, Objects.requireNonNullElse(job.bytes(), Map.<String, Long>of()).getOrDefault(id, 0L));
     ScriptZip.unpack(Files.newInputStream(zip), target, maxBytes, steps::checkStop);
     PatientFiles.delete(zip);
   }
 
+  /**
+   * Puts back the files of an earlier attempt, with their times, by which scripts choose their
+   * checkpoint. No process of the script may run meanwhile.
+   */
+  void restore(List<ScriptFile> files) throws IOException, InterruptedException {
+    if (!files.isEmpty()) {
+      steps.say("Restoring " + FileList.of(files.stream().map(ScriptFile::name).toList()) + ".");
+    }
+    for (ScriptFile file : files) {
+      Path target = folder().resolve(file.name());
+      if (!makeFolders(target) || Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
+        steps.say(file.name() + " is not restored, because something else is in its place.");
+        continue;
+      }
+      // Writing to the target itself would change what a link or the cache of the data has.
+      Path part = Files.createTempDirectory(work, "restored").resolve("file");
+      fetch(file.name(), file.id(), part, file.bytes());
+      if (file.modifiedAt() != null) {
+        Files.setLastModifiedTime(part, FileTime.fromMillis(file.modifiedAt()));
+      }
+      PatientFiles.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+      PatientFiles.delete(Objects.requireNonNull(part.getParent()));
+    }
+  }
+
+  /** Returns false if a file or a link is in the way. The script's packages may have made one. */
+  private boolean makeFolders(Path file) throws IOException {
+    Path parent = work;
+    for (Path name : work.relativize(Objects.requireNonNull(file.getParent()))) {
+      parent = parent.resolve(name);
+      if (Files.notExists(parent, LinkOption.NOFOLLOW_LINKS)) {
+        Files.createDirectory(parent);
+      } else if (!Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void fetch(String what, String id, Path target, long total)
+      throws IOException, InterruptedException {
+    ScriptCache.Pause outage = steps.waiting("The cluster does not answer; trying again.");
+    while (!tryFetch(what, id, target, total)) {
+      outage.pause();
+    }
+  }
+
   /** Returns false if the store is away. */
-  private boolean fetch(String what, String id, Path zip) throws IOException {
-    long total =
-        Objects.requireNonNullElse(job.bytes(), Map.<String, Long>of()).getOrDefault(id, 0L);
-    try (OutputStream out = counted(Files.newOutputStream(zip), total)) {
+  private boolean tryFetch(String what, String id, Path target, long total) throws IOException {
+    try (OutputStream out = counted(Files.newOutputStream(target), total)) {
       if (!archives.copyTo(id, out)) {
         throw new IOException("The cluster no longer has " + what + "; queue the script again.");
       }

@@ -27,8 +27,8 @@ public record ScriptResources(
     ScriptOffers offers,
     Archives archives,
     Function<String, TrainingStart> starts,
-    Function<String, ScriptSink> sinks) {
-  /** Reads stored zip files. */
+    Function<ScriptWorkspace, ScriptSink> sinks) {
+  /** Reads stored zip files, and the files of runs. */
   @FunctionalInterface
   public interface Archives {
     /** Returns false if there is none with this id. */
@@ -40,7 +40,7 @@ public record ScriptResources(
   }
 
   ResultSink sinkFor(ScriptWorkspace workspace) {
-    return new ResultSink(sinks.apply(workspace.runId()), workspace, computer);
+    return new ResultSink(sinks.apply(workspace), workspace, computer);
   }
 
   /** Returns empty if none works, and the owner has agreed to scripts without one. */

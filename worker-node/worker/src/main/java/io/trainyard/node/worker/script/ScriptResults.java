@@ -69,6 +69,14 @@ final class ScriptResults {
             .toList();
   }
 
+  static boolean isWeights(String name) {
+    return WEIGHTS.matcher(name).matches();
+  }
+
+  boolean hasWeights() {
+    return files.values().stream().anyMatch(file -> isWeights(file.path()) && refusal(file, 0).isEmpty());
+  }
+
   /** The first folder and the extension. */
   private static String kindOf(WrittenFiles.Entry file) {
     String name = nameOf(file);
@@ -79,7 +87,7 @@ final class ScriptResults {
 
   /** The newest file of a kind has the first turn. Weights are ahead by half of the places. */
   private long rank(WrittenFiles.Entry file, int turn) {
-    boolean weights = WEIGHTS.matcher(file.path()).matches();
+    boolean weights = isWeights(file.path());
     long later =
         isInEnvironment(file)
             ? 2

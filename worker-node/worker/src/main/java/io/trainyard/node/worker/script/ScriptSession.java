@@ -5,10 +5,13 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.node.run.EndReasons;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,11 +56,14 @@ final class ScriptSession implements TrainingSession, Runnable {
   private final ScriptResources resources;
   private final GpuLease gpus;
   private final ScriptWorkspace workspace;
+  private final @Nullable Resumption resumed;
+  private final List<ScriptFile> restored;
   private volatile boolean shuttingDown;
   private volatile boolean maySave;
 
   ScriptSession(
       AttemptSpec attempt,
+      ScriptView before,
       TrainingSessionListener listener,
       ScriptResources resources,
       GpuLease gpus) {
@@ -65,7 +72,10 @@ final class ScriptSession implements TrainingSession, Runnable {
     this.listener = listener;
     this.resources = resources;
     this.gpus = gpus;
-    this.workspace = resources.workspaces().of(attempt.runId());
+    this.resumed = before.resumed();
+    this.restored = before.files().stream().filter(file -> !file.describesRun()).toList();
+    this.workspace =
+        resources.workspaces().of(attempt.runId() + (resumed == null ? "" : "." + attempt.attempt()));
   }
 
   /** The master ends the run when it gets the end, so the outcome counts only if that fails. */
@@ -115,14 +125,19 @@ final class ScriptSession implements TrainingSession, Runnable {
                 host.stop(why);
               },
               DaemonThreads.perTask("script-stop"));
+      if (resumed != null) {
+        host.continueAfter(resumed.steps());
+      }
       Steps steps = new Steps(host, stopped);
+      FileSnapshots snapshots = new FileSnapshots(workspace, sink, restored, steps::say);
       ScriptEnd end =
           execute(
               new ScriptFolder(
                   workspace.path().toRealPath(),
                   Objects.requireNonNull(script.job()),
                   resources.archives(),
-                  steps));
+                  steps),
+              snapshots);
       gpus.close();
       if (!host.finish(collect(end, sink, steps), this::patience)) {
         LOG.warn("The rest of run {} waits in {}", attempt.runId(), workspace.path());
@@ -148,7 +163,7 @@ final class ScriptSession implements TrainingSession, Runnable {
     return shuttingDown ? SHUTDOWN_PATIENCE : usual;
   }
 
-  private ScriptEnd execute(ScriptFolder folder) throws InterruptedException {
+  private ScriptEnd execute(ScriptFolder folder, FileSnapshots snapshots) throws InterruptedException {
     String person = Person.nameOf(attempt.spec().submittedBy());
     folder.steps().host().hide(script.command(), folder.job().variables());
     try (ScriptCache cache = resources.cache(person)) {
@@ -158,9 +173,10 @@ final class ScriptSession implements TrainingSession, Runnable {
       enclosure.give(gpus);
       PythonEnvironment python = PythonEnvironment.prepare(folder, cache, enclosure);
       List<String> command = python.command(script.command());
+      folder.restore(restored);
       new WrittenFiles(workspace).noteOriginals();
       folder.steps().checkStop();
-      return enclosure.run(command, variables(folder, python));
+      return snapshots.during(() -> enclosure.run(command, variables(folder, python)));
     } catch (CancellationException e) {
       return stopped.join();
     } catch (IOException | UncheckedIOException | TrainyardException e) {
@@ -211,7 +227,7 @@ final class ScriptSession implements TrainingSession, Runnable {
 
   private ScriptEnd shutDown() {
     return failed(
-        "was shut down while it ran the script. A script is not started again unless you retry it.");
+        "was shut down while it ran the script. Resume it to go on with its files.");
   }
 
   @Override

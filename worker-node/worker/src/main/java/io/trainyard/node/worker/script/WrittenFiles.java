@@ -48,6 +48,18 @@ record WrittenFiles(ScriptWorkspace workspace) {
         StandardOpenOption.SYNC);
   }
 
+  /** Returns what the script has written so far. */
+  Map<Path, Entry> written() throws IOException {
+    Set<Entry> originals = originals().orElseThrow();
+    Map<Path, Entry> files = new TreeMap<>(list());
+    files.values().removeIf(file -> !isResult(file, originals));
+    return files;
+  }
+
+  private static boolean isResult(Entry file, Set<Entry> originals) {
+    return !originals.contains(file) && !CACHES.matcher(file.path()).matches();
+  }
+
   /**
    * Deletes all that the script has not written, and returns the rest. Its processes must have
    * ended.
@@ -57,7 +69,7 @@ record WrittenFiles(ScriptWorkspace workspace) {
     Set<Entry> originals = originals().orElseGet(() -> Set.copyOf(files.values()));
     Map<Path, Entry> written = new TreeMap<>();
     files.forEach((path, file) -> {
-      if (originals.contains(file) || CACHES.matcher(file.path()).matches()) {
+      if (!isResult(file, originals)) {
         // What a read-only folder keeps is no loss.
         var _ = path.toFile().delete();
       } else {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,11 @@ class ScriptResultsTest {
         throw new TrainyardException(ErrorCode.INSUFFICIENT_STORAGE, "The storage is full.");
       }
       files.put(name, org.assertj.core.util.Files.contentOf(content.toFile(), UTF_8));
+    }
+
+    @Override
+    public void removeFile(String name) {
+      files.remove(name);
     }
 
     @Override
@@ -272,5 +278,105 @@ class ScriptResultsTest {
     finish();
 
     assertThat(master.files).containsKey("model.pt");
+  }
+
+  private FileSnapshots snapshots() {
+    return new FileSnapshots(workspace(), sink(), List.of(), said::add);
+  }
+
+  @Test
+  void aSnapshotReplacesADeletedCheckpointOnlyOnceTheNextIsStored() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    write("1.pt", ".env");
+    snapshots.round();
+    Files.delete(workspace().script().resolve("1.pt"));
+    snapshots.round();
+    write("2.pt");
+    master.room = 0;
+    snapshots.round();
+    assertThat(master.files).containsOnlyKeys("1.pt");
+
+    master.room = Long.MAX_VALUE;
+    snapshots.round();
+
+    assertThat(master.files).containsOnlyKeys("2.pt");
+    assertThat(workspace().script().resolve("2.pt")).exists();
+  }
+
+  @Test
+  void onlyTheNewestCheckpointsStayInTheRunWhileTheScriptRuns() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    write("first.pt");
+    snapshots.round();
+
+    writeMany("%d.pt", FileSnapshots.MAX_FILES);
+    snapshots.round();
+
+    assertThat(master.files).hasSize(FileSnapshots.MAX_FILES).doesNotContainKey("first.pt");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aFileThatIsOpenForWritingWaits() throws Exception {
+    write("open.pt", "closed.pt");
+    var append = ProcessBuilder.Redirect.appendTo(workspace().script().resolve("open.pt").toFile());
+    Process writer = new ProcessBuilder("cat").redirectOutput(append).start();
+    try {
+      snapshots().round();
+    } finally {
+      writer.destroy();
+    }
+
+    assertThat(master.files).containsOnlyKeys("closed.pt");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aLinkInThePlaceOfAFolderIsNotFollowed() throws Exception {
+    write("out/model.pt");
+    LiveFile file = new LiveFile(workspace().path(), "script/out/model.pt");
+    assertThat(file.copyTo(home.resolve("copy"))).isTrue();
+
+    Path folder = workspace().script().resolve("out");
+    Files.createSymbolicLink(folder, Files.move(folder, home.resolve("elsewhere")));
+
+    assertThat(file.copyTo(home.resolve("copy"))).isFalse();
+  }
+
+  @Test
+  void whatAKillHasCutOffReplacesNoStoredFile() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    Path folder = workspace().script();
+    snapshots.during(() -> {
+      write("last.pt", "step.txt", "old.pt");
+      snapshots.round();
+      Files.delete(folder.resolve("old.pt"));
+      Files.writeString(folder.resolve("last.pt"), "la");
+      Files.writeString(folder.resolve("step.txt"), "");
+      Files.write(folder.resolve("new.pt"), new byte[] {'P', 'K', 3, 4, 0});
+      return new ScriptEnd(RunState.FAILED, null, 137);
+    });
+
+    finish();
+
+    assertThat(master.files)
+        .isEqualTo(Map.of("last.pt", "last.pt", "step.txt", "step.txt", "old.pt", "old.pt"));
+    assertThat(Objects.requireNonNull(master.unsent).count()).isEqualTo(3);
+  }
+
+  @Test
+  void theEndRemovesWhatTheScriptHasDeletedSinceTheLastSnapshot() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    snapshots.during(() -> {
+      write("1.pt");
+      snapshots.round();
+      Files.delete(workspace().script().resolve("1.pt"));
+      write("2.pt");
+      return DONE;
+    });
+
+    finish();
+
+    assertThat(master.files).containsOnlyKeys("2.pt");
   }
 }

@@ -296,6 +296,9 @@ routes:
           type: integer
           minimum: {{minSampledPoints}}
           maximum: {{maxSampledPoints}}
+      - name: attempt
+        description: All metrics of this attempt instead, also those that no longer count. Not with `points`.
+        schema: {type: integer, minimum: 1}
     response:
       csv: true
     errors: [RUN_NOT_FOUND, CASSANDRA_UNAVAILABLE]

@@ -6,12 +6,18 @@ routes:
       Creates the run of a user's own script. Without a `job`, it is RUNNING at once, and the caller
       reports for it. With one, it waits for a computer that runs scripts. `job.env` has
       variables for the script, whose values no answer shows.
+    query:
+      - name: run
+        description: >-
+          An ended run of the caller without a `job`, which gets a further attempt in place of a new
+          run. Name the `attempt` of the answer in all reports.
+        schema: {type: string}
     request:
       headers:
         {{> idempotency-key}}
     response:
       status: 202
-    errors: [NOT_FOUND, BODY_TOO_LARGE, IDEMPOTENCY_CONFLICT, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
+    errors: [NOT_FOUND, RUN_NOT_FOUND, ILLEGAL_TRANSITION, BODY_TOO_LARGE, IDEMPOTENCY_CONFLICT, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
 
   SCRIPT_ARCHIVE_STORE:
     summary: Upload the folder or the data of a script
@@ -35,6 +41,10 @@ routes:
       Stores the batches in their order, and skips those that the run has. Send again whatever lies
       beyond the `sequence` of the answer. Send a report at least every 10 s, if need be without
       batches. A run accepts batches also after its end.
+    query:
+      - name: attempt
+        description: The `attempt` that began with the resume. After a resume, all other senders get 409.
+        schema: {type: integer, minimum: 1}
     errors: [ILLEGAL_TRANSITION, KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE, OUTCOME_UNKNOWN]
 
   SCRIPT_TRAINING:
@@ -44,11 +54,19 @@ routes:
       Training 1 is the run in the path. Further ones belong to the same person, and all then have
       the tag `group=ID` with the id of the first. The `name` replaces only a generated one. The
       `tags` are added to those with which the command was started.
+    query:
+      - name: attempt
+        description: The `attempt` that began with the resume. After a resume, all other senders get 409.
+        schema: {type: integer, minimum: 1}
     errors: [ILLEGAL_TRANSITION, IDEMPOTENCY_CONFLICT, INSUFFICIENT_STORAGE, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
 
   SCRIPT_END:
     summary: End the run of a script
     description: Send it after the last batch. A run that has ended keeps its state.
+    query:
+      - name: attempt
+        description: The `attempt` that began with the resume. After a resume, all other senders get 409.
+        schema: {type: integer, minimum: 1}
     errors: [ILLEGAL_TRANSITION, OUTCOME_UNKNOWN]
 
   RUN_MEDIA:
@@ -77,6 +95,9 @@ routes:
       - name: name
         description: The name of the file. Required.
         schema: {type: string}
+      - name: attempt
+        description: One of `script.resumed.earlier`, for the file as that attempt has left it.
+        schema: {type: integer, minimum: 1}
     response:
       fileType: application/octet-stream
     errors: [ILLEGAL_TRANSITION, CASSANDRA_UNAVAILABLE]
@@ -88,8 +109,28 @@ routes:
       - name: name
         description: A relative path with slashes. Required.
         schema: {type: string}
+      - name: modifiedAt
+        description: When it was written, in milliseconds since 1970. A resume restores this time.
+        schema: {type: integer, minimum: 0}
+      - name: attempt
+        description: The `attempt` that began with the resume. After a resume, all other senders get 409.
+        schema: {type: integer, minimum: 1}
     request:
       files:
         application/octet-stream:
           schema: {type: string, format: binary}
     errors: [ILLEGAL_TRANSITION, BODY_TOO_LARGE, INSUFFICIENT_STORAGE, CASSANDRA_UNAVAILABLE, OUTCOME_UNKNOWN]
+
+  SCRIPT_FILE_REMOVE:
+    summary: Remove a file from the run of a script
+    description: Removes one of the files in `script.files`. It succeeds also if the run has none of this name.
+    query:
+      - name: name
+        description: The name of the file. Required.
+        schema: {type: string}
+      - name: attempt
+        description: The `attempt` that began with the resume. After a resume, all other senders get 409.
+        schema: {type: integer, minimum: 1}
+    response:
+      status: 204
+    errors: [ILLEGAL_TRANSITION, OUTCOME_UNKNOWN]
