@@ -329,3 +329,24 @@ def test_the_next_script_sends_what_dead_scripts_have_left(cluster, tmp_path):
         assert (logged(stored), list(stored.files().name)) == ([(0, 1)], ["train.py"])
     assert cluster.runs(q="alive").empty
     assert len(list(home.glob("spool/*/*"))) == 1
+
+
+def test_init_continues_a_run_and_the_replaced_points_stay_readable(cluster, capsys):
+    with trainyard.init("in-parts") as first:
+        for step in range(5):
+            first.log({"loss": 1}, step)
+    with trainyard.init(resume="in-parts") as second:
+        second.log({"counted": 2})
+        second.log({"loss": 2}, step=3)
+    with trainyard.init(resume="no-such-run") as other:
+        other.log({"loss": 3})
+
+    stored = cluster.run(first.id)
+    assert second.id == first.id != other.id
+    assert logged(stored) == [(0, 1), (1, 1), (2, 1), (3, 2)]
+    assert logged(stored, "counted") == [(5, 2)]
+    assert list(stored.metrics(attempt=1).step) == [0, 1, 2, 3, 4]
+    assert logged(cluster.run(other.id)) == [(0, 3)]
+    assert "A new run begins instead of no-such-run" in capsys.readouterr().err
+    with pytest.raises(trainyard.TrainyardError, match="run --resume"):
+        stored.resume()

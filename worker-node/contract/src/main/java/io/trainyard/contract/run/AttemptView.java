@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcome OPEN or OWNED, or how the attempt ended: SUCCEEDED, FAILED, CANCELLED, PAUSED,
  *     LOST, DECLINED, EXPIRED or HANDED_OVER
  * @param resumedFrom iteration of the checkpoint it started from; 0 if it started from the
- *     beginning, null before it started and for a script
+ *     beginning, null before it started and for a later attempt of a script
  * @param lastIteration last iteration that the attempt reported; -1 if a resume has set it aside
  * @param metrics position in the metrics topic before its first metric; null before it started
  * @param logs position in the logs topic before its first log line; null before it started

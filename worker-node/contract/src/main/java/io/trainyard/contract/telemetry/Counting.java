@@ -12,7 +12,7 @@ import java.util.List;
  * of its own attempt. A log line counts if its offset is below the first log offset of all later
  * attempts. Immutable.
  *
- * <p>The attempts of a script have no starts, because only its points tell where it goes on.
+ * <p>The later attempts of a script have no starts, because only its points tell where it goes on.
  *
  * @param starts starts of the run's attempts, in order
  * @param ends ends of the attempts that have ended

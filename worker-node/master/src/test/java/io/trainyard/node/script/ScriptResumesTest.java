@@ -115,7 +115,8 @@ class ScriptResumesTest {
 
     assertThat(script().files()).extracting(ScriptFile::id).containsExactly("1".repeat(64));
     assertThat(run().counting().metric(2, 5)).isFalse();
-    assertThat(Counting.of(RunViews.of(run(), null, null).attempts())).isEqualTo(run().counting());
+    Counting ofViews = Counting.of(RunViews.of(run(), null, null).attempts());
+    assertThat(List.of(ofViews.metric(1, 100), ofViews.metric(2, 5))).containsExactly(true, false);
     assertThat(Objects.requireNonNull(script().resumed()).steps().own()).isEqualTo(100);
   }
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param worker the worker it was opened for, then the one that claimed it
  * @param started the counted Started event, which says where the telemetry begins; null for an
  *     imported run
- * @param resumedFrom the iteration at which it started; null before the start, and for a script
+ * @param resumedFrom the iteration at which it started; null before the start, and for a later
+ *     attempt of a script
  * @param lastIteration the last iteration that counts; null while the attempt is active or if
  *     unknown
  */
@@ -63,9 +64,10 @@ public record Attempt(
 
   /** Trainyard does not know at which step a script goes on. */
   Attempt ofScript(boolean setAside) {
+    Long from = number == 1 ? resumedFrom : null;
     Long last = setAside ? Counting.SET_ASIDE : null;
     return new Attempt(
-        number, worker, owner, outcome, why, openedAt, started, null, startedAt, endedAt, last);
+        number, worker, owner, outcome, why, openedAt, started, from, startedAt, endedAt, last);
   }
 
   public boolean isSetAside() {
