@@ -2,6 +2,7 @@ package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a chart draws at one time. Immutable.
@@ -25,9 +26,14 @@ public record ChartFrame(
    * One curve.
    *
    * @param faint its raw points, drawn behind the smoothed ones; empty without smoothing
+   * @param band the outline of an area behind it; empty for none
    * @param dots whether to mark each point
    */
-  public record Curve(ChartSeries series, ChartLine main, ChartLine faint, boolean dots) {}
+  public record Curve(ChartSeries series, ChartLine main, ChartLine faint, ChartLine band, boolean dots) {}
+
+  ChartFrame withY(@Nullable AxisRange zoomed) {
+    return zoomed == null ? this : new ChartFrame(curves, axis, logarithmic, fullRange, x, zoomed);
+  }
 
   public boolean isEmpty() {
     return curves.stream().allMatch(curve -> curve.main().size() == 0);

@@ -1,26 +1,45 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.desktop.chart.PointSeries.Axis;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Zoom and cursor by mouse and keyboard: drag selects a range, Ctrl and the wheel zoom, a double
- * click resets the zoom; the arrow keys move the cursor, plus and minus zoom, Page Up and Page Down
+ * Zoom and cursor by mouse and keyboard: a drag selects a rectangle, or only a range of x if it is
+ * flat; Ctrl and the wheel zoom, a double click resets the zoom. Left and Right move the cursor and
+ * Esc hides it, plus and minus zoom x, Shift with Up and Down zooms y, Page Up and Page Down
  * scroll, Home resets the zoom. Use it on the JavaFX thread.
  */
 final class ChartInputHandler {
   private static final double ZOOM_IN = 0.8;
   private static final double MIN_DRAG_PIXELS = 5;
+  private static final double FLAT_PIXELS = 20;
+
+  /** A narrower range, relative to its values, has no labels that differ. */
+  private static final double MIN_RELATIVE_WIDTH = 1e-5;
+
   private static final double STEP = 0.01;
   private static final double PAGE = 0.5;
 
   private final SharedChartSettings settings;
   private final PlotArea plotArea;
   private final CursorLayer cursor;
-  private double pressed = Double.NaN;
+  private final ObjectProperty<@Nullable AxisRange> valueZoom = new SimpleObjectProperty<>();
+  private @Nullable Point2D pressed;
+
+  /** The place to which this chart has moved the shared cursor; NaN if it has not. */
+  private double placed = Double.NaN;
+
+  /** NaN if the keyboard has placed the cursor. */
+  private double pointerY = Double.NaN;
 
   ChartInputHandler(SharedChartSettings settings, PlotArea plotArea, CursorLayer cursor) {
     this.settings = settings;
@@ -28,18 +47,47 @@ final class ChartInputHandler {
     this.cursor = cursor;
   }
 
+  /** The visible range of the vertical axis, which belongs to this chart; null fits the curves. */
+  ObjectProperty<@Nullable AxisRange> valueZoom() {
+    return valueZoom;
+  }
+
+  boolean ownsCursor() {
+    return placed == settings.cursor().get();
+  }
+
+  void cursorMoved() {
+    placed = ownsCursor() ? placed : Double.NaN;
+  }
+
+  double pointerY() {
+    return pointerY;
+  }
+
+  /** Hides the cursor, unless it is that of another chart. */
+  void releaseCursor() {
+    if (ownsCursor()) {
+      place(Double.NaN, Double.NaN);
+    }
+  }
+
+  private void place(double x, double y) {
+    // Another chart may have put it at the same place, and has to hide its readings.
+    settings.cursor().set(Double.NaN);
+    placed = x;
+    pointerY = y;
+    settings.cursor().set(x);
+  }
+
   void listenTo(Node node) {
-    node.addEventHandler(MouseEvent.MOUSE_MOVED, this::moved);
-    node.addEventHandler(MouseEvent.MOUSE_EXITED, e -> settings.cursor().set(Double.NaN));
+    node.addEventHandler(MouseEvent.MOUSE_MOVED, e -> place(plotArea.valueAt(e.getX()), e.getY()));
+    node.addEventHandler(MouseEvent.MOUSE_EXITED, e -> releaseCursor());
     node.addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
     node.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
     node.addEventHandler(MouseEvent.MOUSE_RELEASED, this::released);
     node.addEventHandler(ScrollEvent.SCROLL, this::scrolled);
     node.addEventHandler(KeyEvent.KEY_PRESSED, this::key);
-  }
-
-  private void moved(MouseEvent event) {
-    settings.cursor().set(plotArea.valueAt(event.getX()));
+    node.focusedProperty().subscribe((before, now) -> releaseCursor());
   }
 
   private void pressed(MouseEvent event) {
@@ -47,29 +95,66 @@ final class ChartInputHandler {
       node.requestFocus();
     }
     if (event.getButton() == MouseButton.PRIMARY) {
-      pressed = event.getX();
+      pressed = withinPlot(event);
       if (event.getClickCount() == 2) {
         settings.zoom().set(null);
       }
     }
   }
 
+  private Point2D withinPlot(MouseEvent event) {
+    return new Point2D(
+        plotArea.pixelAt(plotArea.valueAt(event.getX())),
+        Math.clamp(event.getY(), PlotArea.TOP, PlotArea.TOP + plotArea.height()));
+  }
+
+  private static boolean isFlat(Point2D from, Point2D to) {
+    return Math.abs(from.getY() - to.getY()) < FLAT_PIXELS;
+  }
+
   private void dragged(MouseEvent event) {
-    if (!Double.isNaN(pressed)) {
+    Point2D to = withinPlot(event);
+    releaseCursor();
+    if (pressed != null && isFlat(pressed, to)) {
       cursor.showSelection(
-          plotArea.pixelAt(plotArea.valueAt(pressed)),
-          plotArea.pixelAt(plotArea.valueAt(event.getX())));
+          new Point2D(pressed.getX(), PlotArea.TOP),
+          new Point2D(to.getX(), PlotArea.TOP + plotArea.height()));
+    } else if (pressed != null) {
+      cursor.showSelection(pressed, to);
     }
   }
 
   private void released(MouseEvent event) {
     cursor.hideSelection();
-    if (!Double.isNaN(pressed) && Math.abs(event.getX() - pressed) >= MIN_DRAG_PIXELS) {
-      double one = plotArea.valueAt(pressed);
-      double other = plotArea.valueAt(event.getX());
-      zoom(new AxisRange(Math.min(one, other), Math.max(one, other)));
+    Point2D from = pressed;
+    Point2D to = withinPlot(event);
+    pressed = null;
+    if (from != null && Math.abs(to.getX() - from.getX()) >= MIN_DRAG_PIXELS) {
+      zoom(between(plotArea.valueAt(from.getX()), plotArea.valueAt(to.getX())));
+      if (!isFlat(from, to)) {
+        zoomValues(from.getY(), to.getY());
+      }
     }
-    pressed = Double.NaN;
+  }
+
+  private static AxisRange between(double one, double other) {
+    return new AxisRange(Math.min(one, other), Math.max(one, other));
+  }
+
+  private static boolean isWideEnough(AxisRange range) {
+    return range.width() > Math.abs(range.to()) * MIN_RELATIVE_WIDTH && Double.isFinite(range.width());
+  }
+
+  /** It also sets a zoom of x, so that whatever resets that one resets both. */
+  private void zoomValues(double onePixel, double otherPixel) {
+    ChartFrame frame = plotArea.frame();
+    AxisRange wanted = between(plotArea.heightAt(onePixel), plotArea.heightAt(otherPixel));
+    if (frame != null && isWideEnough(wanted)) {
+      if (settings.zoom().get() == null) {
+        settings.zoom().set(frame.fullRange());
+      }
+      valueZoom.set(wanted);
+    }
   }
 
   private void scrolled(ScrollEvent event) {
@@ -83,9 +168,13 @@ final class ChartInputHandler {
 
   private void key(KeyEvent event) {
     ChartFrame frame = plotArea.frame();
-    if (frame == null) {
+    // Alt+Left goes back, and Up and Down alone scroll the page.
+    boolean vertical = event.getCode() == KeyCode.UP || event.getCode() == KeyCode.DOWN;
+    if (frame == null || event.isAltDown() || (vertical && !event.isShiftDown())) {
       return;
     }
+    double margin = plotArea.height() * (1 - ZOOM_IN) / 2;
+    double bottom = PlotArea.TOP + plotArea.height();
     AxisRange x = frame.x();
     double middle = (x.from() + x.to()) / 2;
     switch (event.getCode()) {
@@ -95,6 +184,15 @@ final class ChartInputHandler {
       case PAGE_DOWN -> zoom(x.moved(PAGE));
       case PLUS, ADD, EQUALS -> zoom(x.zoomed(middle, ZOOM_IN));
       case MINUS, SUBTRACT -> zoom(x.zoomed(middle, 1 / ZOOM_IN));
+      case UP -> zoomValues(PlotArea.TOP + margin, bottom - margin);
+      case DOWN -> zoomValues(PlotArea.TOP - margin, bottom + margin);
+      case ESCAPE -> {
+        boolean byKeyboard = ownsCursor() && Double.isNaN(pointerY);
+        releaseCursor();
+        if (!byKeyboard) {
+          return;
+        }
+      }
       case HOME -> settings.zoom().set(null);
       default -> {
         return;
@@ -107,12 +205,13 @@ final class ChartInputHandler {
     double at = settings.cursor().get();
     double from = Double.isNaN(at) ? x.to() : at;
     double next = from + fraction * x.width();
-    settings.cursor().set(Math.min(x.to(), Math.max(x.from(), next)));
+    place(Math.clamp(next, x.from(), x.to()), Double.NaN);
   }
 
   private void zoom(AxisRange wanted) {
     ChartFrame frame = plotArea.frame();
-    if (frame != null && wanted.width() > 0) {
+    // A range of two steps has two labels.
+    if (frame != null && (frame.axis() == Axis.ITERATION ? wanted.width() >= 2 : isWideEnough(wanted))) {
       AxisRange within = wanted.within(frame.fullRange());
       settings.zoom().set(within.width() >= frame.fullRange().width() ? null : within);
     }

@@ -9,4 +9,4 @@ package io.trainyard.desktop.chart;
  * @param originMillis second 0 of the time axis, in milliseconds since the epoch
  */
 public record ChartSeries(
-    String name, int colour, PointSeries points, boolean smoothed, long originMillis) {}
+    String name, int colour, CurveData points, boolean smoothed, long originMillis) {}

@@ -2,6 +2,7 @@ package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.chart.ReadingBox.Reading;
 import java.util.List;
+import javafx.geometry.Point2D;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Rectangle;
@@ -34,7 +35,7 @@ final class CursorLayer extends Pane {
     readingBox.setVisible(false);
   }
 
-  /** Shows the cursor at a value of the horizontal axis. */
+  /** Shows the cursor at a value of the horizontal axis; without readings only its line. */
   void show(double value, String title, List<Reading> readings) {
     double x = Math.round(plotArea.pixelAt(value)) + 0.5;
     line.setStartX(x);
@@ -42,17 +43,22 @@ final class CursorLayer extends Pane {
     line.setStartY(PlotArea.TOP);
     line.setEndY(PlotArea.TOP + plotArea.height());
     line.setVisible(true);
+    if (readings.isEmpty()) {
+      readingBox.setVisible(false);
+      return;
+    }
     readingBox.show(title, readings);
     boolean left = x + GAP + readingBox.getWidth() > PlotArea.LEFT + plotArea.width();
-    readingBox.relocate(left ? x - GAP - readingBox.getWidth() : x + GAP, PlotArea.TOP + GAP);
+    double start = left ? x - GAP - readingBox.getWidth() : x + GAP;
+    readingBox.relocate(Math.max(0, start), PlotArea.TOP);
   }
 
-  /** Shows the selection between two pixels. */
-  void showSelection(double from, double to) {
-    selection.setX(Math.min(from, to));
-    selection.setWidth(Math.abs(to - from));
-    selection.setY(PlotArea.TOP);
-    selection.setHeight(plotArea.height());
+  /** Shows the selection between two corners, in pixels. */
+  void showSelection(Point2D from, Point2D to) {
+    selection.setX(Math.min(from.getX(), to.getX()));
+    selection.setWidth(Math.abs(to.getX() - from.getX()));
+    selection.setY(Math.min(from.getY(), to.getY()));
+    selection.setHeight(Math.abs(to.getY() - from.getY()));
     selection.setVisible(true);
   }
 

@@ -28,11 +28,16 @@ final class CurvePlot extends XYPlot {
       new BasicStroke(2f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND);
   private static final BasicStroke FAINT =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL);
+  private static final BasicStroke THIN =
+      new BasicStroke(1.25f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL);
+  private static final int MAX_THICK_LINES = 6;
   private static final int FAINT_ALPHA = 80;
+  private static final int BAND_ALPHA = 45;
   private static final double DOT = 6;
 
   private final transient IntFunction<Color> colours;
   private transient List<Curve> curves = List.of();
+  private int highlighted = -1;
 
   /** {@code colours} gives the colour for each index of a series colour. */
   CurvePlot(ValueAxis x, ValueAxis y, IntFunction<Color> colours) {
@@ -45,6 +50,11 @@ final class CurvePlot extends XYPlot {
     curves = next;
   }
 
+  /** Fades all curves but those of this colour; -1 fades none. */
+  void highlight(int colour) {
+    highlighted = colour;
+  }
+
   /** Draws all faint lines first, so that they cover no main line. */
   @Override
   public boolean render(
@@ -53,30 +63,49 @@ final class CurvePlot extends XYPlot {
       int index,
       PlotRenderingInfo info,
       CrosshairState crosshair) {
-    for (Curve curve : curves) {
-      Color colour = colours.apply(curve.series().colour());
-      Color faint = new Color(colour.getRed(), colour.getGreen(), colour.getBlue(), FAINT_ALPHA);
-      drawLine(g2, area, curve.faint(), faint, FAINT);
+    boolean many = curves.size() > MAX_THICK_LINES;
+    List<Curve> chosen = curves.stream().filter(it -> it.series().colour() == highlighted).toList();
+    List<Curve> front = highlighted < 0 ? curves : chosen;
+    if (highlighted >= 0) {
+      curves.forEach(curve -> drawLine(g2, area, curve.main(), colour(curve, BAND_ALPHA), THIN));
     }
-    for (Curve curve : curves) {
-      drawLine(g2, area, curve.main(), colours.apply(curve.series().colour()), MAIN);
+    for (Curve curve : front) {
+      if (curve.band().size() > 0) {
+        g2.setPaint(colour(curve, BAND_ALPHA));
+        g2.fill(path(area, curve.band(), /* gaps= */ false));
+      }
+      drawLine(g2, area, curve.faint(), colour(curve, many ? BAND_ALPHA : FAINT_ALPHA), FAINT);
+    }
+    for (Curve curve : front) {
+      boolean thin = many && highlighted < 0;
+      drawLine(g2, area, curve.main(), colours.apply(curve.series().colour()), thin ? THIN : MAIN);
       if (curve.dots() || curve.main().size() == 1) {
-        drawDots(g2, area, curve.main());
+        drawDots(g2, area, curve.main(), thin ? DOT / 1.5 : DOT);
       }
     }
     return true;
   }
 
+  private Color colour(Curve curve, int alpha) {
+    Color colour = colours.apply(curve.series().colour());
+    return new Color(colour.getRed(), colour.getGreen(), colour.getBlue(), alpha);
+  }
+
   private void drawLine(
       Graphics2D g2, Rectangle2D area, ChartLine line, Color colour, BasicStroke stroke) {
-    if (line.size() == 0) {
-      return;
+    if (line.size() > 0) {
+      g2.setPaint(colour);
+      g2.setStroke(stroke);
+      g2.draw(path(area, line, /* gaps= */ true));
     }
+  }
+
+  private Path2D path(Rectangle2D area, ChartLine line, boolean gaps) {
     Path2D.Double path = new Path2D.Double(Path2D.WIND_NON_ZERO, line.size() + 1);
     boolean drawing = false;
     for (int i = 0; i < line.size(); i++) {
       if (Double.isNaN(line.y()[i])) {
-        drawing = false;
+        drawing &= !gaps;
       } else if (drawing) {
         path.lineTo(x(line, i, area), y(line, i, area));
       } else {
@@ -84,16 +113,14 @@ final class CurvePlot extends XYPlot {
         drawing = true;
       }
     }
-    g2.setPaint(colour);
-    g2.setStroke(stroke);
-    g2.draw(path);
+    return path;
   }
 
-  private void drawDots(Graphics2D g2, Rectangle2D area, ChartLine line) {
+  private void drawDots(Graphics2D g2, Rectangle2D area, ChartLine line, double size) {
     for (int i = 0; i < line.size(); i++) {
       if (!Double.isNaN(line.y()[i])) {
         g2.fill(
-            new Ellipse2D.Double(x(line, i, area) - DOT / 2, y(line, i, area) - DOT / 2, DOT, DOT));
+            new Ellipse2D.Double(x(line, i, area) - size / 2, y(line, i, area) - size / 2, size, size));
       }
     }
   }

@@ -41,7 +41,8 @@ final class Downsampling {
     return to - from <= 2L * columns ? copy(from, to) : reduceColumns(from, to, range, columns);
   }
 
-  private ChartLine copy(int from, int to) {
+  /** All points between two indexes, in any order of x. */
+  ChartLine copy(int from, int to) {
     double[] values = Arrays.copyOfRange(y, from, to);
     for (int i = 0; i < values.length; i++) {
       values[i] = drawable(values[i]) ? values[i] : Double.NaN;

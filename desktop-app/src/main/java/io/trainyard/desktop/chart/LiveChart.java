@@ -1,26 +1,32 @@
 package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.chart.PointSeries.Axis;
-import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ScoreTexts;
+import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.system.thread.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.DoubleFunction;
 import java.util.function.IntSupplier;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +36,11 @@ import org.jspecify.annotations.Nullable;
 public final class LiveChart extends Region implements AutoCloseable {
   private static final double MIN_WIDTH = 200;
   private static final double MIN_HEIGHT = 110;
+  private static final int MAX_READINGS = 8;
+  private static final double READING_HEIGHT = 20;
+
+  /** So many pixels beyond its ends, a curve still has a reading. */
+  private static final double READING_REACH = 5;
 
   private final SharedChartSettings settings;
   private final Translations texts;
@@ -41,6 +52,9 @@ public final class LiveChart extends Region implements AutoCloseable {
   private final Label hint = LabelFactory.placeholder("");
   private final AxisTitles titles = new AxisTitles(PlotArea.MARGINS);
   private final ChartFrameScheduler scheduler;
+  private final ChartInputHandler input;
+  private final Subscription listeners;
+  private @Nullable ChartFrame fitted;
   private Config config;
   private List<ChartSeries> allSeries = List.of();
   private List<ChartFlag> flags = List.of();
@@ -100,9 +114,10 @@ public final class LiveChart extends Region implements AutoCloseable {
             this::show,
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("charts")));
     scheduler.scheduleFrame(framesPerSecond);
+    this.input = new ChartInputHandler(settings, plotArea, cursorLayer);
     build();
     configure(config);
-    bind();
+    this.listeners = bind();
   }
 
   private void build() {
@@ -118,16 +133,35 @@ public final class LiveChart extends Region implements AutoCloseable {
     getChildren().addAll(plotArea.canvas(), titles, flagLayer, cursorLayer, hint);
   }
 
-  private void bind() {
-    new ChartInputHandler(settings, plotArea, cursorLayer).listenTo(this);
-    settings.smoothing().addListener((p, before, now) -> requestFrame());
-    settings.logarithmic().addListener((p, before, now) -> requestFrame());
-    settings.axis().addListener((p, before, now) -> requestFrame());
-    settings.zoom().addListener((p, before, now) -> requestFrame());
-    settings.expectedEnd().addListener((p, before, now) -> requestFrame());
-    settings.allSeries().addListener((p, before, now) -> requestFrame());
-    settings.cursor().addListener((p, before, now) -> updateCursor());
-    activeTheme.theme().addListener((p, before, now) -> plotArea.restyle());
+  private Subscription bind() {
+    input.listenTo(this);
+    return Subscription.combine(
+        onChange(input.valueZoom(), () -> Optional.ofNullable(fitted).ifPresent(this::show)),
+        onChange(settings.smoothing(), this::requestFrame),
+        onChange(settings.logarithmic(), () -> input.valueZoom().set(null)),
+        onChange(settings.logarithmic(), this::requestFrame),
+        onChange(settings.axis(), this::requestFrame),
+        onChange(settings.zoom(), this::zoomChanged),
+        onChange(settings.expectedEnd(), this::requestFrame),
+        onChange(settings.allSeries(), this::requestFrame),
+        onChange(settings.cursor(), this::updateCursor),
+        settings.highlighted().subscribe(colour -> plotArea.highlight(colour.intValue())),
+        onChange(activeTheme.theme(), plotArea::restyle));
+  }
+
+  private static Subscription onChange(ObservableValue<?> value, Runnable action) {
+    return value.subscribe((before, now) -> action.run());
+  }
+
+  private void zoomChanged() {
+    if (settings.zoom().get() == null) {
+      input.valueZoom().set(null);
+    }
+    requestFrame();
+  }
+
+  public SharedChartSettings settings() {
+    return settings;
   }
 
   /** Call it before {@link #setSeries} if the next series measure something else. */
@@ -148,7 +182,7 @@ public final class LiveChart extends Region implements AutoCloseable {
   public void setSeries(List<ChartSeries> next) {
     allSeries = List.copyOf(next);
     scheduler.setSeries(allSeries);
-    settings.setSeries(this, allSeries);
+    settings.setSeries(this, next.stream().filter(it -> it.points() instanceof PointSeries).toList());
     requestFrame();
   }
 
@@ -162,12 +196,35 @@ public final class LiveChart extends Region implements AutoCloseable {
   /** Starts or stops drawing. Stop it while the chart is not visible. */
   public void setActive(boolean now) {
     active = now;
+    if (!now) {
+      input.releaseCursor();
+    }
     requestFrame();
   }
 
   /** The last frame drawn; null before the first. */
   public @Nullable ChartFrame frame() {
     return plotArea.frame();
+  }
+
+  /** Draws the last frame again in another size, for a picture. */
+  public Node copy(double width, double height) {
+    PlotArea area = new PlotArea(new ChartTheme(activeTheme), texts.locale());
+    area.resize(width, height);
+    area.showPercent(config.scale() == ValueAxisRange.SHARE);
+    Optional.ofNullable(frame()).ifPresent(area::show);
+    AxisTitles names = new AxisTitles(PlotArea.MARGINS);
+    names.show(axisTitle(), config.quantity());
+    names.resize(width, height);
+    return new Pane(area.canvas(), names);
+  }
+
+  private String axisTitle() {
+    return switch (settings.axis().get()) {
+      case ITERATION -> texts.get("chart.axis.step");
+      case TIME -> texts.get("chart.axis.time");
+      case METRIC -> settings.metric();
+    };
   }
 
   private void requestFrame() {
@@ -188,10 +245,9 @@ public final class LiveChart extends Region implements AutoCloseable {
   private void show(ChartFrame next) {
     ChartFrame before = frame();
     boolean moved = before == null || !before.x().equals(next.x());
-    plotArea.show(next);
-    titles.show(
-        texts.get(next.axis() == Axis.TIME ? "chart.axis.time" : "chart.axis." + settings.unit()),
-        config.quantity());
+    fitted = next;
+    plotArea.show(next.withY(input.valueZoom().get()));
+    titles.show(axisTitle(), config.quantity());
     hint.setVisible(next.isEmpty());
     plotArea.canvas().setVisible(!next.isEmpty());
     if (moved) {
@@ -213,31 +269,47 @@ public final class LiveChart extends Region implements AutoCloseable {
   }
 
   private void updateCursor() {
+    input.cursorMoved();
     ChartFrame frame = frame();
     double at = settings.cursor().get();
-    if (frame == null || frame.isEmpty() || Double.isNaN(at)) {
+    if (frame == null || frame.isEmpty() || !(at >= frame.x().from() && at <= frame.x().to())) {
       cursorLayer.hide();
-      return;
+    } else {
+      cursorLayer.show(
+          at, title(frame.axis(), at), input.ownsCursor() ? readings(frame, at) : List.of());
     }
-    List<Reading> readings = new ArrayList<>();
+  }
+
+  /** Of the curves that reach the cursor, as many as fit: those nearest to the pointer. */
+  private List<Reading> readings(ChartFrame frame, double at) {
+    record Found(ChartSeries series, double value) {}
+    double reach = READING_REACH * frame.x().width() / plotArea.width();
+    List<Found> found = new ArrayList<>();
     for (ChartSeries series : allSeries) {
-      Point point = series.points().nearest(frame.axis(), series.originMillis(), at);
-      if (point != null) {
-        readings.add(
-            new Reading(
-                series.name(),
-                config.valueFormat().apply(point.value()),
-                activeTheme.palette().series(series.colour())));
+      AxisRange extent = series.points().extent(frame.axis(), series.originMillis());
+      if (extent != null && at >= extent.from() - reach && at <= extent.to() + reach) {
+        found.add(new Found(series, series.points().valueAt(frame.axis(), series.originMillis(), at)));
       }
     }
-    cursorLayer.show(at, title(frame.axis(), at), readings);
+    double pointed = plotArea.heightAt(input.pointerY());
+    return found.stream()
+        .sorted(Comparator.comparingDouble(it -> Math.abs(it.value() - pointed)))
+        .limit(Math.clamp((long) (plotArea.height() / READING_HEIGHT) - 1, 4, MAX_READINGS))
+        .sorted(Comparator.comparingDouble(Found::value).reversed())
+        .map(it -> new Reading(
+            it.series().name(),
+            config.valueFormat().apply(it.value()),
+            activeTheme.palette().series(it.series().colour())))
+        .toList();
   }
 
   private String title(Axis axis, double at) {
     LocalFormats formats = texts.formats();
-    return axis == Axis.ITERATION
-        ? texts.get("chart." + settings.unit(), formats.integer(Math.round(at)))
-        : formats.duration(Duration.ofSeconds(Math.round(at)));
+    return switch (axis) {
+      case ITERATION -> texts.get("chart.step", formats.integer(Math.round(at)));
+      case TIME -> formats.duration(Duration.ofSeconds(Math.round(at)));
+      case METRIC -> settings.metric() + " " + new ScriptTexts(texts).value(at);
+    };
   }
 
   @Override
@@ -271,6 +343,8 @@ public final class LiveChart extends Region implements AutoCloseable {
 
   @Override
   public void close() {
+    input.releaseCursor();
+    listeners.unsubscribe();
     settings.setSeries(this, List.of());
     scheduler.close();
   }

@@ -78,6 +78,11 @@ final class PlotArea {
     chart.setNotify(true);
   }
 
+  void highlight(int colour) {
+    plot.highlight(colour);
+    chart.fireChartChanged();
+  }
+
   /** Draws a frame; JFreeChart gets one change event for it. */
   void show(ChartFrame frame) {
     chart.setNotify(false);
@@ -99,11 +104,18 @@ final class PlotArea {
 
   private List<Tick> linearTicks(
       GivenTicksAxis axis, double intervals, double minStep, boolean inPercent) {
-    double step =
-        Math.max(minStep, RoundTicks.step(axis.getRange().getLength() / Math.max(2, intervals)));
-    return RoundTicks.multiples(axis.getLowerBound(), axis.getUpperBound(), step).stream()
+    double from = axis.getLowerBound();
+    double to = axis.getUpperBound();
+    double step = Math.max(minStep, tickStep(from, to, intervals));
+    return RoundTicks.multiples(from, to, step).stream()
         .map(value -> new Tick(value, TickLabel.ofMultiple(value, step, inPercent, locale)))
         .toList();
+  }
+
+  /** A single label does not tell the scale. The next smaller round step always gives two. */
+  static double tickStep(double from, double to, double intervals) {
+    double step = RoundTicks.step((to - from) / Math.max(2, intervals));
+    return RoundTicks.multiples(from, to, step).size() < 2 ? RoundTicks.step(step / 2.6) : step;
   }
 
   private List<Tick> logarithmicTicks(AxisRange range, double pixels) {
@@ -143,6 +155,16 @@ final class PlotArea {
     double fraction = Math.min(1, Math.max(0, (pixel - LEFT) / width()));
     double end = currentFrame == null ? 1 : currentFrame.x().to();
     return Math.min(end, shown().from() + fraction * shown().width());
+  }
+
+  /** The value of the vertical axis at a y coordinate, also beyond the plot. */
+  double heightAt(double pixel) {
+    double fraction = 1 - (pixel - TOP) / height();
+    double from = yAxis.getLowerBound();
+    double to = yAxis.getUpperBound();
+    return currentFrame != null && currentFrame.logarithmic()
+        ? from * Math.pow(to / from, fraction)
+        : from + fraction * (to - from);
   }
 
   private AxisRange shown() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * size drops points that a chart cannot show, so it takes no more memory for a longer run.
  * Thread-safe.
  */
-public final class PointSeries {
+public final class PointSeries implements CurveData {
   private static final int FIRST_CAPACITY = 16;
 
   /** This leaves several points for each pixel column, even when the chart is zoomed in. */
@@ -57,7 +57,9 @@ public final class PointSeries {
   public enum Axis {
     /** Iterations over all epochs. */
     ITERATION,
-    TIME
+    TIME,
+    /** The values of a metric, which only a {@link LoadedCurve} can have. */
+    METRIC
   }
 
   /**
@@ -160,6 +162,7 @@ public final class PointSeries {
     return size;
   }
 
+  @Override
   public synchronized long version() {
     return version;
   }
@@ -215,7 +218,13 @@ public final class PointSeries {
     return get(wanted - x[before] <= x[after] - wanted ? before : after);
   }
 
-  /** The range of the points on the axis; null without points. */
+  @Override
+  public double valueAt(Axis axis, long originMillis, double x) {
+    Point point = nearest(axis, originMillis, x);
+    return point == null ? Double.NaN : point.value();
+  }
+
+  @Override
   public synchronized @Nullable AxisRange extent(Axis axis, long originMillis) {
     if (size == 0) {
       return null;
@@ -225,12 +234,12 @@ public final class PointSeries {
         : new AxisRange(seconds(millis[0], originMillis), seconds(millis[size - 1], originMillis));
   }
 
-  /** The points, reduced to the width of the view. */
+  @Override
   public synchronized ChartLine raw(Drawing drawing) {
     return reduce(values, drawing);
   }
 
-  /** The smoothed points, reduced to the width of the view. */
+  @Override
   public synchronized ChartLine smoothed(Drawing drawing) {
     return reduce(smooth(drawing.smoothing()), drawing);
   }

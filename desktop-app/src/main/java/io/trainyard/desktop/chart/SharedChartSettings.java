@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
+import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.jspecify.annotations.Nullable;
 
@@ -31,21 +33,33 @@ public final class SharedChartSettings {
   private final ReadOnlyObjectWrapper<List<ChartSeries>> allSeries =
       new ReadOnlyObjectWrapper<>(List.of());
 
-  private final String unit;
+  private final IntegerProperty highlighted = new SimpleIntegerProperty(-1);
+  private final String metric;
 
   public SharedChartSettings() {
-    this("iteration");
+    this("");
   }
 
-  /** The unit of the horizontal axis is "iteration", or "step" for a script. */
-  public SharedChartSettings(String unit) {
-    this.unit = unit;
-    // A range of iterations means nothing on a time axis.
-    axis.addListener((property, before, now) -> zoom.set(null));
+  /** {@code metric} is the title of the horizontal axis while that is {@link Axis#METRIC}. */
+  public SharedChartSettings(String metric) {
+    this.metric = metric;
+    // A range of steps means nothing on a time axis.
+    axis.addListener((property, before, now) -> reset());
   }
 
-  String unit() {
-    return unit;
+  String metric() {
+    return metric;
+  }
+
+  /** Removes the zoom and the cursor. Call it when the charts get another run. */
+  public void reset() {
+    zoom.set(null);
+    cursor.set(Double.NaN);
+  }
+
+  /** The colour of the curves that stand out; -1 for none. */
+  public IntegerProperty highlighted() {
+    return highlighted;
   }
 
   /** The strength, from 0 (no smoothing) to below 1. */
@@ -72,7 +86,7 @@ public final class SharedChartSettings {
     return expectedEnd;
   }
 
-  /** The series of all charts. Each chart spans them, so that the axes of the page are equal. */
+  /** The live series of all charts. Each chart spans them, so that the axes of the page are equal. */
   ReadOnlyObjectProperty<List<ChartSeries>> allSeries() {
     return allSeries.getReadOnlyProperty();
   }

@@ -35,7 +35,7 @@ public enum ValueAxisRange {
     double min = Double.POSITIVE_INFINITY;
     double max = Double.NEGATIVE_INFINITY;
     for (ChartFrame.Curve curve : curves) {
-      for (ChartLine line : List.of(curve.main(), curve.faint())) {
+      for (ChartLine line : List.of(curve.main(), curve.faint(), curve.band())) {
         double low = line.min();
         double high = line.max();
         min = low < min ? low : min;

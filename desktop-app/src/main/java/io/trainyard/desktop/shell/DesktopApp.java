@@ -74,6 +74,7 @@ public final class DesktopApp extends Application {
     main.layout().showNotes();
     Optional<Path> pictures = Screenshots.requestedFolder();
     pictures.ifPresent(folder -> new Screenshots(main, stage, opened, folder).start());
+    new CompareTiming(main, stage, opened).startIfRequested();
     if (StartupRehearsal.isRequested()) {
       new StartupRehearsal(main).next();
     } else if (opened.preferences().get().cluster() == null && localCluster.startsUnasked()) {

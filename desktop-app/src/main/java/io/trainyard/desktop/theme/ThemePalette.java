@@ -24,6 +24,9 @@ public final class ThemePalette {
   /** The number of different series colours. */
   public static final int SERIES = 10;
 
+  private static final double SHADE = 0.3;
+  private static final double HUE_STEP = 18;
+
   private final Map<String, Color> colours;
 
   private ThemePalette(Map<String, Color> colours) {
@@ -42,9 +45,13 @@ public final class ThemePalette {
     return Objects.requireNonNull(colours.get(name), name);
   }
 
-  /** The colour of the n-th run or curve, from 0; colours repeat after ten. */
+  /** The colour of the n-th run or curve, from 0; after ten come other shades of them. */
   public Color series(int index) {
-    return colour("series-" + (Math.floorMod(index, SERIES) + 1));
+    Color base = colour("series-" + (Math.floorMod(index, SERIES) + 1));
+    int round = index / SERIES;
+    // Towards the colour of text or of cards, so that each shade stays visible in both themes.
+    Color shade = base.interpolate(colour(round % 2 == 0 ? "text" : "card"), SHADE);
+    return round <= 0 ? base : shade.deriveColor(HUE_STEP * Math.ceilDiv(round, 2), 1, 1, 1);
   }
 
   static String sheet(Theme theme) {
@@ -60,8 +67,8 @@ public final class ThemePalette {
     return new ThemePalette(colours);
   }
 
-  /** The first index of a series that is not taken. One must be left. */
+  /** The first index of a series that is not taken. */
   public static int firstFree(Collection<Integer> taken) {
-    return IntStream.range(0, SERIES).filter(colour -> !taken.contains(colour)).min().orElseThrow();
+    return IntStream.rangeClosed(0, taken.size()).filter(colour -> !taken.contains(colour)).min().orElseThrow();
   }
 }

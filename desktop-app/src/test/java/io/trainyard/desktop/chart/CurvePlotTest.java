@@ -33,7 +33,7 @@ class CurvePlotTest {
     y.setRange(0, 100);
     CurvePlot plot = new CurvePlot(x, y, index -> Color.RED);
     ChartSeries series = new ChartSeries("loss", 0, new PointSeries(), true, 0);
-    plot.setCurves(List.of(new Curve(series, main, faint, false)));
+    plot.setCurves(List.of(new Curve(series, main, faint, ChartLine.EMPTY, false)));
     JFreeChart chart = ChartTheme.bareChart(plot, Insets.EMPTY);
     chart.setBackgroundPaint(null);
     return chart.createBufferedImage(100, 100);

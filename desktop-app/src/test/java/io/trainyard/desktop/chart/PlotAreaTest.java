@@ -2,12 +2,14 @@ package io.trainyard.desktop.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.internal.chart.RoundTicks;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
 import io.trainyard.desktop.theme.ThemePalette;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 import javafx.scene.Scene;
 import javafx.scene.image.PixelReader;
 import javafx.scene.image.WritableImage;
@@ -44,6 +46,17 @@ class PlotAreaTest {
   }
 
   @Test
+  void labelsEachRangeAtLeastTwice() {
+    Random random = new Random(3);
+    for (int i = 0; i < 1_000; i++) {
+      double from = random.nextGaussian();
+      double to = from + Math.pow(10, random.nextDouble(-4, 4));
+
+      assertThat(RoundTicks.multiples(from, to, PlotArea.tickStep(from, to, 1))).hasSizeBetween(2, 6);
+    }
+  }
+
+  @Test
   void hasNoGroundAfterItWasDrawnEmpty() throws Exception {
     double corner =
         WindowThread.get(() -> {
@@ -76,7 +89,7 @@ class PlotAreaTest {
     ChartLine line = new ChartLine(new double[] {0, 1}, new double[] {0, 1}, 2);
     ChartSeries series = new ChartSeries("calm", colour, new PointSeries(), false, 0);
     return new ChartFrame(
-        List.of(new ChartFrame.Curve(series, line, ChartLine.EMPTY, false)),
+        List.of(new ChartFrame.Curve(series, line, ChartLine.EMPTY, ChartLine.EMPTY, false)),
         PointSeries.Axis.ITERATION,
         false,
         SHARES,

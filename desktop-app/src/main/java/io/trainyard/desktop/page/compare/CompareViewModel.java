@@ -7,34 +7,35 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
-import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.theme.ThemePalette;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ChangeListener;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
-/** The selected runs, their live data and their comparison. */
+/** The selected runs, and their comparison while its table is visible. */
 public final class CompareViewModel implements AutoCloseable {
   private static final String VIEW = "compare";
 
   private final PageContext context;
-  private final ObservableList<ComparedRun> runs = FXCollections.observableArrayList();
+  private final ReadOnlyObjectWrapper<List<ComparedRun>> runs = new ReadOnlyObjectWrapper<>(List.of());
   private final ReadOnlyObjectWrapper<@Nullable Comparison> comparison =
       new ReadOnlyObjectWrapper<>();
   private final ChangeListener<ClusterSnapshot> clusterListener =
       (property, before, now) -> clusterChanged(now);
   private final ReadOnlyObjectWrapper<NetworkComparison> networks =
       new ReadOnlyObjectWrapper<>(NetworkComparison.NONE);
+  private final Map<String, Integer> colours = new HashMap<>();
   private List<String> idsOfNetworks = List.of();
   private List<String> selectedIds;
   private boolean loading;
+  private boolean tableVisible;
 
   /** The selection as saved in desktop.json. */
   record SavedSelection(List<String> runIds) {}
@@ -50,8 +51,15 @@ public final class CompareViewModel implements AutoCloseable {
     clusterChanged(context.snapshot());
   }
 
-  ObservableList<ComparedRun> runs() {
-    return runs;
+  /** The runs in their latest state. */
+  ReadOnlyObjectProperty<List<ComparedRun>> runs() {
+    return runs.getReadOnlyProperty();
+  }
+
+  /** The comparison takes several requests for each run, which would delay the charts. */
+  void setTableVisible(boolean visible) {
+    tableVisible = visible;
+    load();
   }
 
   /** Differing settings and results; null while fewer than two runs are selected. */
@@ -72,18 +80,18 @@ public final class CompareViewModel implements AutoCloseable {
   }
 
   public void add(String runId) {
-    List<String> more = new ArrayList<>(selectedIds);
+    List<String> more = new ArrayList<>(ids());
     more.add(runId);
     show(more);
   }
 
-  public void remove(String runId) {
-    show(selectedIds.stream().filter(id -> !id.equals(runId)).toList());
+  public void remove(List<String> runIds) {
+    show(selectedIds.stream().filter(id -> !runIds.contains(id)).toList());
   }
 
   /** Returns the runs that can be added, newest first. */
   public List<RunView> addableRuns() {
-    if (selectedIds.size() >= Comparison.MAX_RUNS) {
+    if (runs.get().size() >= Comparison.MAX_RUNS) {
       return List.of();
     }
     return context.snapshot().runs().stream()
@@ -92,15 +100,10 @@ public final class CompareViewModel implements AutoCloseable {
   }
 
   private void clusterChanged(ClusterSnapshot snapshot) {
-    boolean missing = runs.size() < selectedIds.size();
-    boolean active = runs.stream().anyMatch(run -> hasNewResults(snapshot, run));
-    for (ComparedRun run : runs) {
-      snapshot.run(run.runId()).ifPresent(now -> run.data().updateAttempts(now.attempts()));
-    }
-    if (missing) {
-      updateRuns(snapshot);
-    }
-    if (missing || active || comparison.get() == null) {
+    List<String> before = ids();
+    updateRuns(snapshot);
+    boolean active = runs.get().stream().anyMatch(run -> hasNewResults(snapshot, run));
+    if (!before.equals(ids()) || active || comparison.get() == null) {
       load();
     }
   }
@@ -114,37 +117,21 @@ public final class CompareViewModel implements AutoCloseable {
     return now.isPresent() && (!now.get().state().isTerminal() || endedMeanwhile);
   }
 
-  private void updateRuns(ClusterSnapshot snapshot) {
-    for (ComparedRun run : List.copyOf(runs)) {
-      if (!selectedIds.contains(run.runId())) {
-        run.feed().close();
-        runs.remove(run);
-      }
-    }
-    for (String id : selectedIds) {
-      if (runs.stream().noneMatch(run -> run.runId().equals(id))) {
-        snapshot.run(id).ifPresent(this::follow);
-      }
-    }
-  }
-
-  private void follow(RunView run) {
-    RunTelemetry telemetry = new RunTelemetry();
-    telemetry.updateAttempts(run.attempts());
-    runs.add(
-        new ComparedRun(
-            run, freeColour(), telemetry, context.live().follow(run.runId(), telemetry)));
-  }
-
   /** A run keeps its colour when others are added or removed. */
-  private int freeColour() {
-    return ThemePalette.firstFree(runs.stream().map(ComparedRun::colour).toList());
+  private void updateRuns(ClusterSnapshot snapshot) {
+    colours.keySet().retainAll(selectedIds);
+    selectedIds.forEach(id -> colours.putIfAbsent(id, ThemePalette.firstFree(colours.values())));
+    runs.set(
+        selectedIds.stream()
+            .flatMap(id -> snapshot.run(id).stream())
+            .map(run -> new ComparedRun(run, colours.getOrDefault(run.runId(), 0)))
+            .toList());
   }
 
   /** Discards an answer if the selection has changed in the meantime. */
   private void load() {
     List<String> ids = ids();
-    if (!Comparison.allows(ids.size())) {
+    if (!tableVisible || !Comparison.allows(ids.size())) {
       comparison.set(null);
       return;
     }
@@ -196,7 +183,7 @@ public final class CompareViewModel implements AutoCloseable {
 
   /** The model of a script can differ from another in hundreds of layers. */
   private NetworkComparison shown(NetworkComparison all) {
-    return runs.stream().anyMatch(ComparedRun::isScript)
+    return runs.get().stream().anyMatch(ComparedRun::isScript)
         ? new NetworkComparison(all.parameters(), List.of())
         : all;
   }
@@ -208,12 +195,11 @@ public final class CompareViewModel implements AutoCloseable {
   }
 
   private List<String> ids() {
-    return runs.stream().map(ComparedRun::runId).toList();
+    return runs.get().stream().map(ComparedRun::runId).toList();
   }
 
   @Override
   public void close() {
-    runs.forEach(run -> run.feed().close());
     context.connection().snapshot().removeListener(clusterListener);
   }
 }

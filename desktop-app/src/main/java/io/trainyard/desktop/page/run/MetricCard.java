@@ -33,6 +33,7 @@ final class MetricCard implements AutoCloseable {
   private final PanelCard card;
   private final List<Label> legend = new ArrayList<>();
   private final Map<String, ChartSeries> series = new LinkedHashMap<>();
+  private final Map<String, PointSeries> shown = new LinkedHashMap<>();
   private ScriptCurves curves = new ScriptCurves();
   private @Nullable MetricGroup group;
 
@@ -69,7 +70,8 @@ final class MetricCard implements AutoCloseable {
     if (from.equals(curves) && Objects.equals(next, group)) {
       return;
     }
-    series.values().forEach(old -> curves.hide(old.points()));
+    shown.values().forEach(curves::hide);
+    shown.clear();
     series.clear();
     legend.forEach(label -> label.setText(""));
     curves = from;
@@ -78,6 +80,7 @@ final class MetricCard implements AutoCloseable {
       for (String name : next.names()) {
         PointSeries points = new PointSeries();
         from.show(points, () -> name, /* share= */ false);
+        shown.put(name, points);
         series.put(
             name, new ChartSeries(name, next.colour(name), points, /* smoothed= */ false, origin));
       }
@@ -89,9 +92,9 @@ final class MetricCard implements AutoCloseable {
   void refresh(boolean active) {
     chart.setActive(active && group != null);
     repeats.setVisible(
-        series.values().stream().map(ChartSeries::points).anyMatch(curves::goesBack));
+        shown.values().stream().anyMatch(curves::goesBack));
     for (ChartSeries curve : List.copyOf(series.values())) {
-      if (!curve.smoothed() && curve.points().size() >= MIN_SMOOTHED) {
+      if (!curve.smoothed() && Objects.requireNonNull(shown.get(curve.name())).size() >= MIN_SMOOTHED) {
         series.put(
             curve.name(),
             new ChartSeries(

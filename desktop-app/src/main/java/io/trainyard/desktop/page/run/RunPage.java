@@ -246,7 +246,7 @@ public final class RunPage extends Page {
     failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions();
     if (now == null) {
-      chartSettings.zoom().set(null);
+      chartSettings.reset();
       preparation.setVisible(false);
       items.setVisible(false);
       return;

@@ -31,7 +31,7 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
   private static final int CHARTS = 4;
 
   private final Translations texts;
-  private final SharedChartSettings settings = new SharedChartSettings("step");
+  private final SharedChartSettings settings = new SharedChartSettings();
   private final ChartPreferences preferences;
   private final List<MetricCard> cards;
   private final GridPane grid = new GridPane(16, 14);
@@ -76,7 +76,7 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
       names = List.of();
       groups = List.of();
       filter.clear();
-      settings.zoom().set(null);
+      settings.reset();
       turnTo(0);
     }
     origin = originMillis;

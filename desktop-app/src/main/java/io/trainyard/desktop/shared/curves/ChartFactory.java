@@ -53,11 +53,16 @@ public record ChartFactory(PageContext context, SharedChartSettings chartSetting
 
   /** A line with the smoothing and the buttons at its end. */
   public HBox toolBar(Node start) {
+    return toolBar(start, buttons());
+  }
+
+  /** The same with other buttons. */
+  public HBox toolBar(Node start, List<ButtonBase> buttons) {
     Label name = LabelFactory.of(context.texts().get("run.smoothing.name"), "card-note");
     Slider slider = slider(context.texts());
     name.setLabelFor(slider);
     HBox tools = LabelFactory.line(10, name, slider);
-    tools.getChildren().addAll(buttons());
+    tools.getChildren().addAll(buttons);
     tools.setMinWidth(Region.USE_PREF_SIZE);
     HBox.setHgrow(start, Priority.ALWAYS);
     return LabelFactory.line(10, start, tools);

@@ -13,7 +13,6 @@ import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.SampleRuns;
-import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
@@ -157,7 +156,7 @@ class CompareTableTest {
           table.show(
               new Comparison(List.of(outcome("a"), outcome("b")), List.of(), List.of(), Map.of()),
               NetworkComparison.NONE,
-              List.of(new ComparedRun(run, 0, new RunTelemetry(), () -> {})),
+              List.of(new ComparedRun(run, 0)),
               ClusterSnapshot.EMPTY);
           StackPane root = new StackPane(table);
           new Scene(root, 400, 600);

@@ -37,6 +37,7 @@ class CompareViewModelTest {
     }
     cluster.setRuns(runs.toArray(RunView[]::new));
     viewModel = new CompareViewModel(window.context(cluster, folder));
+    viewModel.setTableVisible(true);
     viewModel.show(List.of("a", "b"));
   }
 
@@ -56,6 +57,17 @@ class CompareViewModelTest {
   }
 
   @Test
+  void comparesNothingWhileTheTableIsHidden() {
+    window.tasks().doAll();
+    viewModel.setTableVisible(false);
+    viewModel.add("c");
+    window.tasks().doAll();
+
+    assertThat(viewModel.comparison().get()).isNull();
+    assertThat(viewModel.runs().get()).extracting(ComparedRun::colour).containsExactly(0, 1, 2);
+  }
+
+  @Test
   void saysThatTheLayersCouldNotBeLoaded() {
     master.on("/api/v1/runs/a/network", new byte[] {'{'});
     window.tasks().doAll();
@@ -65,7 +77,7 @@ class CompareViewModelTest {
 
   @Test
   void clearsTheComparisonWhenFewerThanTwoRunsAreLeft() {
-    viewModel.remove("b");
+    viewModel.remove(List.of("b"));
     window.tasks().doAll();
 
     assertThat(viewModel.comparison().get()).isNull();

@@ -61,8 +61,8 @@ class SteeringTextsTest {
     assertThat(translated.differing().get(1).values().get(0)).isEqualTo("–");
     assertThat(translated.differing().get(1).values().get(1).lines())
         .containsExactlyInAnyOrder(
-            "Lernrate 0,0005 nach Iteration 1.500",
-            text + " nach Iteration 1.500",
-            "beendet nach Iteration 1.500");
+            "Lernrate 0,0005 nach Schritt 1.500",
+            text + " nach Schritt 1.500",
+            "beendet nach Schritt 1.500");
   }
 }

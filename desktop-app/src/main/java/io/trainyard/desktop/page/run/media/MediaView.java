@@ -2,14 +2,11 @@ package io.trainyard.desktop.page.run.media;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.RunMedia.Series;
-import io.trainyard.desktop.chart.HistogramPlot;
 import io.trainyard.desktop.context.PageContext;
-import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.run.media.MediaViewModel.Choice;
-import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.beans.binding.BooleanBinding;
@@ -20,7 +17,6 @@ import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Slider;
-import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -36,8 +32,7 @@ public final class MediaView extends HBox {
   private final Label title = LabelFactory.of("", "card-title");
   private final Label step = LabelFactory.of("", "card-note");
   private final Slider slider = new Slider(0, 0, 0);
-  private final TextArea text = new TextArea();
-  private final HistogramPlot histograms;
+  private final MediaNodes nodes;
   private final PanelCard card = new PanelCard(title).tools(step, slider);
 
   /** True while the controls are set from the view model, which is no choice of the user's. */
@@ -47,7 +42,7 @@ public final class MediaView extends HBox {
     super(16);
     this.texts = context.texts();
     this.viewModel = new MediaViewModel(context);
-    this.histograms = new HistogramPlot(texts, context.activeTheme());
+    this.nodes = new MediaNodes(context, title.textProperty());
     build();
     bind();
   }
@@ -64,11 +59,6 @@ public final class MediaView extends HBox {
     slider.setPrefWidth(280);
     step.setMinWidth(USE_PREF_SIZE);
     Nodes.showWhile(slider, slider.maxProperty().greaterThan(0));
-    text.setId("media-text");
-    text.setEditable(false);
-    text.setWrapText(true);
-    text.accessibleTextProperty().bind(title.textProperty());
-    histograms.accessibleTextProperty().bind(title.textProperty());
     Nodes.fillWidth(card);
     card.setPrefWidth(0);
     card.setMinHeight(0);
@@ -80,7 +70,7 @@ public final class MediaView extends HBox {
     seen.addListener((o, before, now) -> viewModel.setSeen(now));
     viewModel.series().addListener((o, before, now) -> showChoice());
     viewModel.choice().addListener((o, before, now) -> showChoice());
-    viewModel.content().subscribe(now -> card.body(now.map(this::node).orElse(loading)));
+    viewModel.content().subscribe(now -> card.body(now.map(nodes::of).orElse(loading)));
     names
         .getSelectionModel()
         .selectedItemProperty()
@@ -115,26 +105,6 @@ public final class MediaView extends HBox {
     if (!slider.isValueChanging()) {
       slider.setValue(choice.index());
     }
-  }
-
-  private Node node(MediaContent content) {
-    return switch (content) {
-      case MediaContent.Pictures(var tiles) ->
-          new PictureGrid(tiles, texts.get("script.media.damaged"));
-      case MediaContent.Text(String logged) -> {
-        text.setText(logged);
-        yield text;
-      }
-      case MediaContent.Histograms(var byStep) -> {
-        histograms.show(byStep);
-        yield histograms;
-      }
-      case MediaContent.Failed(Exception failure) ->
-          new EmptyStatePanel(
-              Material2AL.ERROR_OUTLINE,
-              texts.get("script.media.failed"),
-              FailureMessage.of(texts, failure).happened());
-    };
   }
 
   /** Whether the run has any media. */

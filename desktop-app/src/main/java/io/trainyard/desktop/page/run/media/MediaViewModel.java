@@ -144,7 +144,7 @@ final class MediaViewModel {
     choice.get().ifPresent(before -> choose(new Choice(before.series(), index)));
   }
 
-  private void choose(Choice next) {
+  void choose(Choice next) {
     choice.set(Optional.of(next));
     load();
   }

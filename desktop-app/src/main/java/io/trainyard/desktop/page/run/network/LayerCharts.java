@@ -150,7 +150,7 @@ final class LayerCharts extends GridPane implements AutoCloseable {
   }
 
   void resetZoom() {
-    settings.zoom().set(null);
+    settings.reset();
   }
 
   @Override

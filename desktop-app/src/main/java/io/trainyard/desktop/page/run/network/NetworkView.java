@@ -245,7 +245,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
       Overview overview = Overview.of(texts, network, sampleIndex(), usual);
       layers.show(LayerGroup.of(network.layers()), overview);
       iteration.setText(
-          texts.get("chart.iteration", texts.formats().integer(overview.sample().iteration())));
+          texts.get("chart.step", texts.formats().integer(overview.sample().iteration())));
     }
   }
 

@@ -107,7 +107,7 @@ class NetworkViewTest {
         read(".list-cell", cell -> ((Region) cell.lookup(".figure-bar")).getWidth());
     assertThat(bars).isSorted().doesNotHaveDuplicates();
     assertThat(texts())
-        .contains("33,280", "iteration 20")
+        .contains("33,280", "step 20")
         .anyMatch(text -> text.contains("has found nothing"));
   }
 
@@ -135,11 +135,11 @@ class NetworkViewTest {
     open(RunState.RUNNING);
 
     deliver(SigmoidNetwork.point(1, 30, null));
-    assertThat(texts()).contains("iteration 30");
+    assertThat(texts()).contains("step 30");
 
     act(() -> ((Slider) root.lookup("#network-time")).setValue(0));
     deliver(SigmoidNetwork.point(1, 40, null));
-    assertThat(texts()).contains("iteration 10", "1 %");
+    assertThat(texts()).contains("step 10", "1 %");
   }
 
   @Test
@@ -149,18 +149,18 @@ class NetworkViewTest {
     open(RunState.RUNNING);
     deliver(SigmoidNetwork.point(1, 1000, null));
 
-    assertThat(texts()).contains("iteration 940", "94 %", "dense3, sigmoid3", VANISHING.text());
+    assertThat(texts()).contains("step 940", "94 %", "dense3, sigmoid3", VANISHING.text());
     assertThat(read(".remedy-clone", Object::toString)).hasSize(1);
 
     deliver(SigmoidNetwork.point(1, 1010, List.of()));
-    assertThat(texts()).contains("iteration 1,010", "dense3");
+    assertThat(texts()).contains("step 1,010", "dense3");
   }
 
   @Test
   void forgetsTheSamplesAndFindingsOfIterationsThatAreRepeated() throws Exception {
     open(RunState.RUNNING);
     deliver(SigmoidNetwork.point(1, 30, null), SigmoidNetwork.point(1, 40, List.of(VANISHING)));
-    assertThat(texts()).contains("iteration 40", VANISHING.text());
+    assertThat(texts()).contains("step 40", VANISHING.text());
 
     StreamPosition place = new StreamPosition(0, 0);
     feed.updateAttempts(
@@ -169,7 +169,7 @@ class NetworkViewTest {
                 2, "worker-2", "OWNED", null, Instant.EPOCH, null, null, 30L, null, place, place)));
     deliver();
 
-    assertThat(texts()).contains("iteration 30").doesNotContain(VANISHING.text());
+    assertThat(texts()).contains("step 30").doesNotContain(VANISHING.text());
   }
 
   @Test
@@ -248,7 +248,7 @@ class NetworkViewTest {
 
     act(() -> viewModel.show(SampleRuns.run("deep", RunState.CANCELLED), feed.network()));
 
-    assertThat(texts()).contains("iteration 30");
+    assertThat(texts()).contains("step 30");
   }
 
   @Test
