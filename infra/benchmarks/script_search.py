@@ -15,7 +15,7 @@ from typing import Any
 from program import trainyard
 
 STEPS_PER_VALUE = 500
-GRID = {"learning-rate": "0.0001,0.0003,0.001,0.01", "n-embd2": "8,32,128"}
+GRID = {"learning-rate": "0.0001,0.0003,0.001,0.003,0.01", "n-embd2": "16,128"}
 MAKEMORE_SEED = 3407
 
 
@@ -49,7 +49,7 @@ def describe(name: str, ended: Any) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", help="with makemore.py and names.txt")
-    parser.add_argument("--epochs", type=int, default=9, help="of 500 steps each")
+    parser.add_argument("--epochs", type=int, default=6, help="of 500 steps each")
     parser.add_argument("--small", action="store_true", help="only two trials, to try it")
     arguments = parser.parse_args()
     os.chdir(arguments.folder)

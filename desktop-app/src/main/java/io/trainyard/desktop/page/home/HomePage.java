@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.home;
 
+import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -127,7 +129,7 @@ public final class HomePage extends Page {
     ago.textProperty().bind(Bindings.createStringBinding(since, context.connection().snapshot()));
     ago.setMinWidth(84);
     ago.setAlignment(Pos.CENTER_RIGHT);
-    Label score = new Label(new EstimateTexts(texts).figure(entry.run(), entry.conclusion()));
+    Label score = new Label(figure(entry));
     score.setMinWidth(Label.USE_PREF_SIZE);
     String data =
         entry.run().script() == null
@@ -166,5 +168,13 @@ public final class HomePage extends Page {
     context.connection().state().removeListener(clusterListener);
     redrawTimer.stop();
     active.show(List.of());
+  }
+
+  /** A search over a script shows its goal, which need not be the usual figure of its best run. */
+  private String figure(RunEntry entry) {
+    SearchView search = entry.group() == null ? null : entry.group().search();
+    return search == null || search.goal() == null || search.bestValue() == null
+        ? new EstimateTexts(texts).figure(entry.run(), entry.conclusion())
+        : texts.formats().shortest(SearchGoal.rounded(search.bestValue())) + " " + search.goal().metric();
   }
 }

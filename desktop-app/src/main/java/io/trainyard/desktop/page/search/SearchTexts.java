@@ -76,7 +76,7 @@ record SearchTexts(Translations texts) {
     }
     return search.goal() == null
         ? scores(search).value(value)
-        : texts.formats().shortest(Double.parseDouble(SearchGoal.text(value)));
+        : texts.formats().shortest(SearchGoal.rounded(value));
   }
 
   /** A script's progress is counted in the logged values of its goal. */

@@ -38,8 +38,11 @@ public record SearchGoal(String metric, boolean maximize, @Nullable Integer valu
     if (value == null) {
       return "-";
     }
-    return Double.isFinite(value)
-        ? BigDecimal.valueOf(value).round(SHOWN).stripTrailingZeros().toPlainString()
-        : value.toString();
+    return Double.isFinite(value) ? CommandTemplate.text(rounded(value)) : value.toString();
+  }
+
+  /** A finite value with the digits that are shown. */
+  public static double rounded(double value) {
+    return BigDecimal.valueOf(value).round(SHOWN).doubleValue();
   }
 }

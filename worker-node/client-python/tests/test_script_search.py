@@ -1,0 +1,31 @@
+"""A search over a queued script, with the real master and worker."""
+
+import json
+import sys
+
+import pytest
+
+import trainyard
+
+SCRIPT = """
+import sys, trainyard
+trainyard.init().log({"distance": abs(float(sys.argv[-1]) - 20)})
+"""
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="the test's Python is not on a worker's PATH")
+def test_a_search_names_the_best_run_of_a_script(cluster, command, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "guess.py").write_text(SCRIPT)
+    command("scripts", "allow", "host", "--yes", "--read", sys.prefix, "--read", sys.base_prefix)
+    try:
+        options = ["--set", "x=1,2", "--runs", "1", "--minimize", "distance", "--json"]
+        lines = command("search", *options, "--", sys.executable, "guess.py", "{x}")
+        first = json.loads(lines.splitlines()[-1])["bestRunId"]
+
+        best = cluster.search_script(first, {"x": [50, 21]}, minimize="distance").wait()
+    finally:
+        command("scripts", "deny")
+
+    assert isinstance(best, trainyard.Run)
+    assert best.details()["script"]["config"]["x"] == "21"
