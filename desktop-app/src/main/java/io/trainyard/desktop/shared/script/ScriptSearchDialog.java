@@ -80,6 +80,7 @@ public final class ScriptSearchDialog {
     dialog.add(command, hint, arguments(arguments), goal(), limits(), problem);
     dialog.button("search.start", ButtonData.OK_DONE, metric.getEditor().textProperty().isNotEmpty(), this::start);
     dialog.show();
+    rows.values().stream().findFirst().orElse(otherOption).requestFocus();
   }
 
   private Node arguments(List<ScriptArgument> arguments) {
@@ -122,7 +123,10 @@ public final class ScriptSearchDialog {
         .addListener((_, _, name) ->
             direction.getSelectionModel().select(LoggedNames.lowerIsBetter(name) ? 1 : 0));
     metric.setPromptText(texts.get("search.script.noMetric"));
-    metric.setValue(LoggedNames.validationAccuracy(Set.copyOf(names)));
+    metric.setValue(
+        Optional.ofNullable(LoggedNames.validationAccuracy(names))
+            .or(() -> names.stream().filter(LoggedNames::isHeldOut).findFirst())
+            .orElse(null));
     FormField name = field("metric", metric);
     name.show(Optional.empty(), names.isEmpty() ? texts.get("search.script.mustLog") : "");
     FormField best = field("direction", direction);
