@@ -138,11 +138,12 @@ final class SearchRules {
     Search search = registry.searches().find(trial.searchId()).orElseThrow();
     ScriptView script = run.script();
     if (script != null) {
+      // Python reports --batch-size as batch_size, which would otherwise be a second setting.
       Map<String, String> config = new HashMap<>();
       search
           .settings()
           .get(trial.number() - 1)
-          .forEach((name, value) -> config.put(name, CommandTemplate.text(value)));
+          .forEach((name, value) -> config.put(name.replace('-', '_'), CommandTemplate.text(value)));
       return registry.with(run.with(script.withConfig(config))).with(search.plusTrial(run));
     }
     String dataset = search.spec().datasetId();
