@@ -85,7 +85,8 @@ record TeamMember(TestCluster cluster, String name, String token, TrainyardClien
                     1,
                     null,
                     SearchMethod.RANDOM,
-                    task(title, title), null))
+                    task(title, title),
+                    null))
             .searchId();
     client.searches().cancel(search);
     await().until(() -> client.searches().find(search).endedAt() != null);

@@ -60,7 +60,7 @@ class SearchIT {
               new FakeResources().settings(),
               (run, registry) -> StateExplanation.of(run),
               run -> {},
-          (script, _) -> script,
+              (script, _) -> script,
               Clock.systemUTC());
       try (TestWorker one = new TestWorker("worker-1", log);
           TestWorker two = new TestWorker("worker-2", log)) {
@@ -80,7 +80,8 @@ class SearchIT {
   private static SearchRequest request() {
     TaskRequest run =
         new TaskRequest(null, 9, null, null, null, null, "Digits", null, null, Map.of());
-    return new SearchRequest("mlp", Map.of("learningRate", "0.0001..0.01"), 10, null, null, run, null);
+    return new SearchRequest(
+        "mlp", Map.of("learningRate", "0.0001..0.01"), 10, null, null, run, null);
   }
 
   private static void check(SearchView ended) {

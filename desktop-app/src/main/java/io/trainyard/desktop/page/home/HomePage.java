@@ -1,8 +1,8 @@
 package io.trainyard.desktop.page.home;
 
-import io.trainyard.contract.search.SearchView;
-import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.Navigation;
@@ -175,6 +175,8 @@ public final class HomePage extends Page {
     SearchView search = entry.group() == null ? null : entry.group().search();
     return search == null || search.goal() == null || search.bestValue() == null
         ? new EstimateTexts(texts).figure(entry.run(), entry.conclusion())
-        : texts.formats().shortest(SearchGoal.rounded(search.bestValue())) + " " + search.goal().metric();
+        : texts.formats().shortest(SearchGoal.rounded(search.bestValue()))
+            + " "
+            + search.goal().metric();
   }
 }

@@ -1,11 +1,9 @@
 package io.trainyard.desktop.page.search;
 
-import io.trainyard.desktop.shared.script.ResumeDialog;
-import io.trainyard.contract.team.Person;
 import io.trainyard.contract.score.Score;
-import java.util.Comparator;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
@@ -15,8 +13,10 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.shared.script.ResumeDialog;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.Comparator;
 import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -55,7 +55,11 @@ final class BestTrialCard extends TitledCard {
             "open-best",
             texts.get("search.openRun"),
             () -> context.navigation().openRun(bestRunId));
-    compare = Buttons.withId("compare-best", texts.get("search.compare"), () -> context.navigation().compare(compared));
+    compare =
+        Buttons.withId(
+            "compare-best",
+            texts.get("search.compare"),
+            () -> context.navigation().compare(compared));
     resume = Buttons.withId("resume-best", texts.get("search.resume"), this::resume);
     command.setEditable(false);
     command.setId("search-command");
@@ -86,7 +90,9 @@ final class BestTrialCard extends TitledCard {
     compared =
         search.trials().stream()
             .filter(trial -> SearchTexts.result(trial) != null)
-            .sorted(Comparator.comparing((TrialView trial) -> !trial.runId().equals(bestRunId)).thenComparing(search.bestFirst()))
+            .sorted(
+                Comparator.comparing((TrialView trial) -> !trial.runId().equals(bestRunId))
+                    .thenComparing(search.bestFirst()))
             .limit(COMPARED_TRIALS)
             .map(TrialView::runId)
             .toList();

@@ -263,7 +263,8 @@ final class NewSearchForm extends ScrollPane {
         new LongRunQuestion.Shorter(
             texts.get("search.quick", minutes), texts.get("search.quick.text"));
     return new LongRunQuestion(context).takesShorter(time, Optional.of(limited))
-        ? new SearchRequest(all.model(), all.space(), all.runs(), minutes, all.method(), all.run(), null)
+        ? new SearchRequest(
+            all.model(), all.space(), all.runs(), minutes, all.method(), all.run(), null)
         : all;
   }
 

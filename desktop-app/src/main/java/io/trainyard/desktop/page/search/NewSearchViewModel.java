@@ -248,7 +248,8 @@ final class NewSearchViewModel {
         parse(runs).orElse(null),
         parse(minutes).orElse(null),
         method.get(),
-        TaskRequest.ofDataset(dataset.get()).withName(typedName).withAdditional(common), null);
+        TaskRequest.ofDataset(dataset.get()).withName(typedName).withAdditional(common),
+        null);
   }
 
   /** The first problem with the input, found here or by the cluster; null if there is none. */

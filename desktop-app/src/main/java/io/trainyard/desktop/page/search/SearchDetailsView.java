@@ -86,7 +86,9 @@ final class SearchDetailsView extends VBox {
     trialCount.show(
         texts.get("search.doneOfAll", search.endedTrials(), search.runs()),
         running == 0 ? texts.get("search.trials") : texts.get("search.trialsRunning", running));
-    epochs.show(texts.formats().integer(search.epochsTrained()), texts.get(search.goal() == null ? "search.epochsTrained" : "search.valuesLogged"));
+    epochs.show(
+        texts.formats().integer(search.epochsTrained()),
+        texts.get(search.goal() == null ? "search.epochsTrained" : "search.valuesLogged"));
     Instant end = Objects.requireNonNullElseGet(search.endedAt(), clock::instant);
     time.show(
         texts.formats().duration(Duration.between(search.submittedAt(), end)), timeCaption(search));

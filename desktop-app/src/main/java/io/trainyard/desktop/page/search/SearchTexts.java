@@ -1,11 +1,11 @@
 package io.trainyard.desktop.page.search;
 
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.contract.score.Score;
-import io.trainyard.contract.search.TrialView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;

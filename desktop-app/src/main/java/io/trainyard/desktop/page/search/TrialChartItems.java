@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
-import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.chart.ItemAxis;
@@ -10,10 +9,8 @@ import io.trainyard.desktop.chart.ReadingBox.Reading;
 import io.trainyard.desktop.chart.items.ChartItems;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.chart.items.ItemValues;
-import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +43,10 @@ final class TrialChartItems {
   static List<String> keys(SearchView search) {
     return search.space().keySet().stream()
         .map(name ->
-            HyperparameterCatalog.find(name).filter(_ -> search.script() == null).map(HyperparameterDefinition::key).orElse(name))
+            HyperparameterCatalog.find(name)
+                .filter(_ -> search.script() == null)
+                .map(HyperparameterDefinition::key)
+                .orElse(name))
         .toList();
   }
 
@@ -61,7 +61,9 @@ final class TrialChartItems {
     List<ItemValues> settings = keys.stream().map(this::setting).toList();
     List<ItemAxis> axes = new ArrayList<>(settings.stream().map(ItemValues::axis).toList());
     List<Double> results = trials.stream().map(TrialChartItems::score).toList();
-    axes.add(ItemAxis.ofScores(searchTexts.goal(search), results, value -> searchTexts.result(search, value)));
+    axes.add(
+        ItemAxis.ofScores(
+            searchTexts.goal(search), results, value -> searchTexts.result(search, value)));
     List<Item> items = new ArrayList<>();
     for (int i = 0; i < trials.size(); i++) {
       items.add(item(trials.get(i), i, settings));

@@ -1,9 +1,7 @@
 package io.trainyard.desktop.page.search;
 
-import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.score.ScoreMetric;
-import java.util.Objects;
-import io.trainyard.contract.score.Score;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.control.LabelFactory;
@@ -13,10 +11,10 @@ import io.trainyard.desktop.control.TableColumns;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
-import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -82,7 +80,9 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
 
   void show(SearchView search) {
     List<String> varied = TrialChartItems.keys(search);
-    if (!varied.equals(keys) || metric != search.scoreMetric() || !Objects.equals(goal, search.goal())) {
+    if (!varied.equals(keys)
+        || metric != search.scoreMetric()
+        || !Objects.equals(goal, search.goal())) {
       metric = search.scoreMetric();
       goal = search.goal();
       keys = varied;
@@ -96,11 +96,17 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
 
   private void createColumns(SearchView search) {
     Column score =
-        number(searchTexts.goal(search), 172, trial -> 0, trial -> searchTexts.result(search, SearchTexts.result(trial)));
+        number(
+            searchTexts.goal(search),
+            172,
+            trial -> 0,
+            trial -> searchTexts.result(search, SearchTexts.result(trial)));
     // Ties go to the trial with more epochs, whose score is more reliable. The search does the
     // same.
     score.setComparator(
-        search.bestFirst().reversed()
+        search
+            .bestFirst()
+            .reversed()
             .thenComparingInt(TrialView::epochs)
             .thenComparing(TrialView::number, Comparator.reverseOrder()));
     score.setSortType(SortType.DESCENDING);

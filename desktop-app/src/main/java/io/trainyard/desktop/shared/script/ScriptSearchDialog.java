@@ -1,33 +1,25 @@
 package io.trainyard.desktop.shared.script;
 
-import javafx.scene.control.ButtonBar.ButtonData;
-import org.jspecify.annotations.Nullable;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.series.LoggedNames;
+import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.desktop.context.PageContext;
-import io.trainyard.desktop.text.Translations;
-import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.control.FormField;
-import io.trainyard.desktop.control.ConfirmationDialogs;
-import io.trainyard.desktop.task.BackgroundTask;
-import io.trainyard.desktop.task.RunningTask;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import javafx.event.ActionEvent;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
-import javafx.stage.Window;
-import javafx.scene.control.Alert;
+import javafx.scene.control.ButtonBar.ButtonData;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
@@ -38,6 +30,9 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
 /** Asks which arguments of a script to vary and what to optimise, and starts the search. */
 public final class ScriptSearchDialog {
   private static final double DIRECTION_WIDTH = 200;
@@ -78,7 +73,11 @@ public final class ScriptSearchDialog {
     Label command = LabelFactory.of(CommandWords.join(draft.command()), "mono");
     Label hint = LabelFactory.wrapped(texts.get("search.script.hint"), "muted");
     dialog.add(command, hint, arguments(arguments), goal(), limits(), problem);
-    dialog.button("search.start", ButtonData.OK_DONE, metric.getEditor().textProperty().isNotEmpty(), this::start);
+    dialog.button(
+        "search.start",
+        ButtonData.OK_DONE,
+        metric.getEditor().textProperty().isNotEmpty(),
+        this::start);
     dialog.show();
     rows.values().stream().findFirst().orElse(otherOption).requestFocus();
   }
@@ -115,7 +114,9 @@ public final class ScriptSearchDialog {
     List<String> names = ScriptSearchDraft.metrics(draft, context.snapshot().runs());
     metric.setEditable(true);
     metric.getItems().setAll(names.isEmpty() ? List.of(AUTOMATIC_LOSS) : names);
-    direction.getItems().setAll(texts.get("search.script.highest"), texts.get("search.script.lowest"));
+    direction
+        .getItems()
+        .setAll(texts.get("search.script.highest"), texts.get("search.script.lowest"));
     direction.getSelectionModel().selectFirst();
     metric
         .getEditor()
@@ -161,7 +162,8 @@ public final class ScriptSearchDialog {
 
   private Optional<ScriptSearchDraft> entered() {
     String name = metric.getEditor().getText().strip();
-    if (!Stream.of(runs, epochs, minutes).allMatch(it -> it.getText().strip().matches("([1-9]\\d{0,8})?"))) {
+    if (!Stream.of(runs, epochs, minutes)
+        .allMatch(it -> it.getText().strip().matches("([1-9]\\d{0,8})?"))) {
       problem.setText(texts.get("search.script.noNumber"));
       return Optional.empty();
     }

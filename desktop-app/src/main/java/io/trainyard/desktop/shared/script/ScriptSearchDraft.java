@@ -1,13 +1,12 @@
 package io.trainyard.desktop.shared.script;
 
-import org.jspecify.annotations.Nullable;
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.internal.runs.RunField;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.search.ScriptSearch;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.SearchRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,6 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What the user has entered to search the arguments of a script.
  *
@@ -63,7 +64,8 @@ record ScriptSearchDraft(
         return;
       }
     }
-    words.addAll(option.equals(prefix) ? List.of(prefix + placeholder) : List.of(option, placeholder));
+    words.addAll(
+        option.equals(prefix) ? List.of(prefix + placeholder) : List.of(option, placeholder));
   }
 
   private static String nameOf(String option) {

@@ -76,7 +76,11 @@ final class ExampleSearches {
         null,
         List.of(),
         null,
-        null, null, null, null, null);
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** Trials of ASHA: most end early, the last two are still without a result. */
@@ -127,7 +131,8 @@ final class ExampleSearches {
         null,
         CodedReason.of(ReasonCode.WORSE_TRIAL, 100 * accuracy, epochs),
         null,
-        null, null);
+        null,
+        null);
   }
 
   static TrialView trial(
@@ -139,6 +144,17 @@ final class ExampleSearches {
       @Nullable Double accuracy) {
     Double test = state == RunState.SUCCEEDED ? accuracy : null;
     return new TrialView(
-        number, "run-" + number, state, reason, settings, epochs, accuracy, test, null, null, null, null);
+        number,
+        "run-" + number,
+        state,
+        reason,
+        settings,
+        epochs,
+        accuracy,
+        test,
+        null,
+        null,
+        null,
+        null);
   }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+
 class ScriptSearchDraftTest {
   private static ScriptSearchDraft draft(String command, String values, String... options) {
     Map<String, String> varied = new LinkedHashMap<>();
@@ -30,6 +31,7 @@ class ScriptSearchDraftTest {
 
   @Test
   void refusesAnOptionWithoutValuesBeforeAnythingIsSent() {
-    assertThatThrownBy(draft("python a.py", "", "--lr")::check).hasMessageContaining("\"lr\" needs");
+    assertThatThrownBy(draft("python a.py", "", "--lr")::check)
+        .hasMessageContaining("\"lr\" needs");
   }
 }

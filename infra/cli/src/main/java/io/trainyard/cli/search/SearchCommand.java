@@ -2,21 +2,14 @@ package io.trainyard.cli.search;
 
 import static io.trainyard.cli.command.ClusterCommand.JSON_HELP;
 
-import io.trainyard.cli.script.QueueOptions;
-import io.trainyard.cli.script.QueuedScript;
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.cli.command.UsageException;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.CommandGroup;
 import io.trainyard.cli.command.ListOptions;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.run.RunLookup;
+import io.trainyard.cli.script.QueueOptions;
+import io.trainyard.cli.script.QueuedScript;
 import io.trainyard.cli.terminal.InterruptionNotice;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.ScoreText;
@@ -29,18 +22,25 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.ModelNames;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code trainyard search}: searches for good hyperparameters, and groups the commands for
@@ -85,7 +85,8 @@ public final class SearchCommand implements Callable<Integer> {
     try (InterruptionNotice notice = new InterruptionNotice(output, showsBar, "search")) {
       TrainyardClient client = context.ensureUp(json);
       context.cluster().oneWorkerNotice(options.workers()).ifPresent(output::notice);
-      SearchView search = options.isOfScript() ? client.searches().submit(wanted) : submit(client, wanted);
+      SearchView search =
+          options.isOfScript() ? client.searches().submit(wanted) : submit(client, wanted);
       List<String> hints = hints(search);
       notice.submitted("Search " + search.searchId() + " continues.", hints);
       SearchProgressView view =
@@ -111,7 +112,8 @@ public final class SearchCommand implements Callable<Integer> {
       throw new UsageException("--gpus, --data and --env need the command of a script after --.");
     }
     SearchRequest wanted = options.checkedRequest();
-    LearningRateWarning.print(SearchOptions.checked(wanted).highestLearningRate(), context.terminal());
+    LearningRateWarning.print(
+        SearchOptions.checked(wanted).highestLearningRate(), context.terminal());
     return wanted;
   }
 
@@ -163,7 +165,9 @@ public final class SearchCommand implements Callable<Integer> {
           datasets.of(search.dataset(), null),
           search.state().name(),
           search.endedTrials() + "/" + search.runs(),
-          search.goal() == null ? ScoreText.value(search.bestScore()) : SearchGoal.text(search.bestValue()),
+          search.goal() == null
+              ? ScoreText.value(search.bestScore())
+              : SearchGoal.text(search.bestValue()),
           context.times().age(search.submittedAt()));
     }
     return table.withPeople(searches.searches(), SearchView::submittedBy);

@@ -1,10 +1,10 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import java.util.ArrayList;
@@ -40,12 +40,15 @@ final class SearchDetailsText {
             .collect(Collectors.joining("; ")));
   }
 
-  /** Returns a text such as {@code validation 97.10 %} or {@code val/f1 0.83}; empty without one. */
+  /**
+   * Returns a text such as {@code validation 97.10 %} or {@code val/f1 0.83}; empty without one.
+   */
   static Optional<String> bestResult(SearchView search) {
     SearchGoal goal = search.goal();
     return goal == null
         ? Optional.ofNullable(search.bestScore()).map(best -> "validation " + ScoreText.value(best))
-        : Optional.ofNullable(search.bestValue()).map(best -> goal.metric() + " " + SearchGoal.text(best));
+        : Optional.ofNullable(search.bestValue())
+            .map(best -> goal.metric() + " " + SearchGoal.text(best));
   }
 
   static Optional<TrialView> best(SearchView search) {

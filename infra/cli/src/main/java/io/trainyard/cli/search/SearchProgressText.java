@@ -1,17 +1,15 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.score.Score;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
@@ -52,7 +50,9 @@ final class SearchProgressText implements SearchProgressView {
             .formatted(
                 output.style().bold(search.searchId()),
                 ModelNames.PLAIN.of(search),
-                search.script() == null ? " on " + Words.safe(datasetName.apply(search.dataset())) : "",
+                search.script() == null
+                    ? " on " + Words.safe(datasetName.apply(search.dataset()))
+                    : "",
                 SearchDetailsText.plan(search)));
     output.printSentence("Varies " + SearchDetailsText.space(search));
     SearchGoal goal = search.goal();

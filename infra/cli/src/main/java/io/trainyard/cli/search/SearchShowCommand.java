@@ -1,6 +1,5 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.terminal.TerminalOutput;
@@ -9,6 +8,7 @@ import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.search.SearchView;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,22 +1,20 @@
 package io.trainyard.cli.search;
 
-import org.jspecify.annotations.Nullable;
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.contract.search.SearchView;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
-import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.search.SearchGoal;
+import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Formats trials as a table with a column for each hyperparameter that varies. */
 final class TrialTable {
@@ -26,16 +24,19 @@ final class TrialTable {
 
   /** The trials with the best validation score first, and those without one last. */
   static List<TrialView> ranked(SearchView search) {
-    return search.trials().stream()
-        .sorted(search.bestFirst())
-        .toList();
+    return search.trials().stream().sorted(search.bestFirst()).toList();
   }
 
   /** The table; if it is too wide, one column has all hyperparameters. */
-  static List<String> lines(List<TrialView> trials, ScoreMetric metric, @Nullable SearchGoal goal, TerminalOutput output) {
+  static List<String> lines(
+      List<TrialView> trials,
+      ScoreMetric metric,
+      @Nullable SearchGoal goal,
+      TerminalOutput output) {
     List<String> titles =
         goal == null
-            ? List.of(">TRIAL", "RUN", "STATE", ">EPOCHS", ">VAL. " + ScoreText.title(Stream.of(metric)))
+            ? List.of(
+                ">TRIAL", "RUN", "STATE", ">EPOCHS", ">VAL. " + ScoreText.title(Stream.of(metric)))
             : List.of(">TRIAL", "RUN", "STATE", ">VALUES", ">" + goal.metric());
     List<String> keys =
         trials.stream().flatMap(trial -> trial.settings().keySet().stream()).distinct().toList();
@@ -86,6 +87,8 @@ final class TrialTable {
             "%.10s".formatted(trial.runId()),
             trial.state().name(),
             Integer.toString(trial.epochs()),
-            trial.value() == null ? ScoreText.value(trial.validationScore()) : SearchGoal.text(trial.value())));
+            trial.value() == null
+                ? ScoreText.value(trial.validationScore())
+                : SearchGoal.text(trial.value())));
   }
 }

@@ -1,9 +1,9 @@
 package io.trainyard.cli.text;
 
-import io.trainyard.contract.search.CommandTemplate;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.search.CommandTemplate;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -3,8 +3,6 @@ package io.trainyard.cli.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleSearches;
 import io.trainyard.contract.codec.Json;
@@ -18,6 +16,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchCommandTest {
   private final CommandTestCluster cluster = new CommandTestCluster();

@@ -58,7 +58,8 @@ class SearchProgressTextTest {
             null,
             null,
             null,
-            null, null);
+            null,
+            null);
 
     List<String> lines = TrialTable.lines(List.of(trial), ScoreMetric.ACCURACY, null, terminal(80));
 
@@ -71,7 +72,8 @@ class SearchProgressTextTest {
   @Test
   void tableOfTrialsNamesTheMetricOfTheSearch() {
     TrialView trial =
-        new TrialView(1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null, null, null, null, null);
+        new TrialView(
+            1, "r-1", RunState.QUEUED, "", Map.of(), 0, null, null, null, null, null, null);
 
     assertThat(TrialTable.lines(List.of(trial), ScoreMetric.LOSS, null, terminal(80)))
         .containsExactly(
@@ -110,7 +112,11 @@ class SearchProgressTextTest {
         null,
         List.of(),
         null,
-        null, null, null, null, null);
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private String lastDrawn() {

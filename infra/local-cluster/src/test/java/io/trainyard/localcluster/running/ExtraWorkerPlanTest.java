@@ -145,6 +145,10 @@ class ExtraWorkerPlanTest {
         null,
         List.of(),
         null,
-        null, null, null, null, null);
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 }

@@ -41,7 +41,8 @@ public record SearchFinalChoice(RunSettings settings, TrainingData data) {
             && Encoder.inFrontOf(usual.hyperparameters())
                 .equals(Encoder.inFrontOf(search.run().training().hyperparameters()));
     additions.removeAll(request.common().additional().keySet());
-    additions.removeAll(SearchSpace.parse(search.space(), search.run().training().model()).ranges().keySet());
+    additions.removeAll(
+        SearchSpace.parse(search.space(), search.run().training().model()).ranges().keySet());
     SearchFinal full = new SearchFinal(usual, List.copyOf(additions));
     return Optional.of(trains && fits(full, search) ? full : new SearchFinal(usual, null));
   }

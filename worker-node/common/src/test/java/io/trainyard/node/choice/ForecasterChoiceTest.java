@@ -28,7 +28,8 @@ class ForecasterChoiceTest {
   @Test
   void aForecastGetsThePretrainedMemberUnlessTheUserOrASearchWantsNone() {
     SearchRequest search =
-        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS, null);
+        new SearchRequest(
+            "auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS, null);
 
     TrainingSpec trial =
         cluster.settings().complete(null, search.common(), GivenSettings.of(search), SALES);

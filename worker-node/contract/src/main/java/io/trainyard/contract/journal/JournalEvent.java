@@ -321,7 +321,8 @@ public sealed interface JournalEvent {
    * @param trial its number
    * @param count how often it has done so
    */
-  record TrialMeasured(String searchId, int trial, int count, double value) implements SearchEvent {}
+  record TrialMeasured(String searchId, int trial, int count, double value)
+      implements SearchEvent {}
 
   /** A user controls a search, or a master ends it because its time is used up. */
   record SearchControlled(String searchId, SearchAction action) implements SearchEvent {}

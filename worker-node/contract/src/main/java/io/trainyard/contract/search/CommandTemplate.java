@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /**
  * A command with placeholders such as {@code {lr}}. A value stays inside its word, and is never
  * read again, so it reaches the script as it is. Braces around anything else are ordinary text.

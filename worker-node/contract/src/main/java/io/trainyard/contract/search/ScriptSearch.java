@@ -1,8 +1,9 @@
 package io.trainyard.contract.search;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.script.ScriptRequest;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The script of a search, with a placeholder such as {@code {lr}} for each varied value.
  *

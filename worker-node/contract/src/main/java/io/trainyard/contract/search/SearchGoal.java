@@ -1,11 +1,12 @@
 package io.trainyard.contract.search;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.script.ScriptLimits;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a search over a script optimises: the last value that a trial logs under a name.
  *

@@ -1,18 +1,18 @@
 package io.trainyard.contract.search;
 
-import io.trainyard.contract.script.ScriptLimits;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
+import io.trainyard.contract.script.ScriptLimits;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The values that a search tries for one hyperparameter. A range is logarithmic if its ends differ

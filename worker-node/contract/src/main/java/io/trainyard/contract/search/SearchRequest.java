@@ -1,9 +1,5 @@
 package io.trainyard.contract.search;
 
-import io.trainyard.contract.script.ScriptSpec;
-import java.util.Objects;
-import io.trainyard.contract.run.ScriptRunSpec;
-import java.util.List;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -14,11 +10,15 @@ import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.ScriptSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +89,15 @@ public record SearchRequest(
     int count = countRuns(chosen, parsed.combinations());
     var spec =
         new SearchSpec(
-            chosen, space, count, minutes, common, null, DEFAULT_PRIORITY, script.goal(), script.seed());
+            chosen,
+            space,
+            count,
+            minutes,
+            common,
+            null,
+            DEFAULT_PRIORITY,
+            script.goal(),
+            script.seed());
     var template = new CommandTemplate(common.script().command());
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
     if (trials.size() < count) {
@@ -157,7 +165,9 @@ public record SearchRequest(
         minutes,
         commonSettings(common, single),
         datasetId,
-        common.priority() == null ? DEFAULT_PRIORITY : common.priority(), null, null);
+        common.priority() == null ? DEFAULT_PRIORITY : common.priority(),
+        null,
+        null);
   }
 
   /** The highest learning rate of a trial. Throws the same problems as {@link #toSpec}. */

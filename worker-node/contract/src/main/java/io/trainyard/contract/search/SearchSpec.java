@@ -46,6 +46,7 @@ public record SearchSpec(
   }
 
   public SearchSpec withName(String name) {
-    return new SearchSpec(method, space, runs, minutes, run.withName(name), datasetId, priority, goal, seed);
+    return new SearchSpec(
+        method, space, runs, minutes, run.withName(name), datasetId, priority, goal, seed);
   }
 }

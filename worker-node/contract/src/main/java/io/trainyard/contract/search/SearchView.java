@@ -1,14 +1,14 @@
 package io.trainyard.contract.search;
 
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.error.CodedReason;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.ScriptSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,11 +1,9 @@
 package io.trainyard.contract.search;
 
-import io.trainyard.contract.run.ScriptRunSpec;
-import java.util.Objects;
-import java.util.Optional;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.TrainingSpec;
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

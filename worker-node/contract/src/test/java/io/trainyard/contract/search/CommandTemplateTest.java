@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.error.TrainyardException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class CommandTemplateTest {
   private static CommandTemplate template(String words) {
     return new CommandTemplate(List.of(words.split("\\|")));
@@ -20,7 +21,8 @@ class CommandTemplateTest {
     List<String> parts = List.of("a b", "$(x)", "{other}", "{v}", "$1", "\\", "'", "\"", ";", "{");
     Random random = new Random(1);
     for (int i = 0; i < 500; i++) {
-      String value = random.ints(3, 0, parts.size()).mapToObj(parts::get).reduce("", String::concat);
+      String value =
+          random.ints(3, 0, parts.size()).mapToObj(parts::get).reduce("", String::concat);
 
       assertThat(template("python|{v}|--v={v}|{\"a\": {x}}").fill(Map.of("v", value, "other", 1L)))
           .containsExactly("python", value, "--v=" + value, "{\"a\": {x}}");
@@ -45,7 +47,8 @@ class CommandTemplateTest {
         "train.BAT|{v}"
       })
   void refusesAValueThatWouldBeCode(String words) {
-    assertThatThrownBy(() -> template(words).check(Map.of("v", "1"))).hasMessageContaining("as code");
+    assertThatThrownBy(() -> template(words).check(Map.of("v", "1")))
+        .hasMessageContaining("as code");
   }
 
   @ParameterizedTest
@@ -77,7 +80,8 @@ class CommandTemplateTest {
   @Test
   void readsRangesAndOptions() {
     assertThat(SearchRange.parse("v", "16..256")).isEqualTo(new SearchRange.WholeRange(16, 256));
-    assertThat(SearchRange.parse("v", "1e-4 .. 1")).isEqualTo(new SearchRange.DecimalRange(1e-4, 1));
+    assertThat(SearchRange.parse("v", "1e-4 .. 1"))
+        .isEqualTo(new SearchRange.DecimalRange(1e-4, 1));
     assertThat(SearchRange.parse("v", "../a, 007"))
         .isEqualTo(new SearchRange.Options(List.of("../a", "007")));
     assertThatThrownBy(() -> SearchRange.parse("v", "0..1")).hasMessageContaining("0.0..1.0");
@@ -86,9 +90,11 @@ class CommandTemplateTest {
   @Test
   void anyTextGivesValuesOrARefusal() {
     Random random = new Random(2);
-    List<String> parts = List.of("..", "..", ".", ",", "-", "0", "1", "9".repeat(15), "e", "e99", " ");
+    List<String> parts =
+        List.of("..", "..", ".", ",", "-", "0", "1", "9".repeat(15), "e", "e99", " ");
     for (int i = 0; i < 20_000; i++) {
-      String text = random.ints(1 + i % 6, 0, parts.size()).mapToObj(parts::get).reduce("", String::concat);
+      String text =
+          random.ints(1 + i % 6, 0, parts.size()).mapToObj(parts::get).reduce("", String::concat);
       try {
         assertThat(CommandTemplate.text(SearchRange.parse("v", text).at(random.nextDouble())))
             .as(text)

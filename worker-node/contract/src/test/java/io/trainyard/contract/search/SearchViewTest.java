@@ -58,6 +58,10 @@ class SearchViewTest {
         null,
         List.of(),
         null,
-        null, null, null, null, null);
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 }

@@ -1,11 +1,5 @@
 package io.trainyard.node.master;
 
-import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.search.ScriptSearch;
-import io.trainyard.contract.run.ScriptRunSpec;
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.node.lookup.RunErrors;
-import java.util.Objects;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -18,7 +12,11 @@ import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchRemoved;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.search.ScriptSearch;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.contract.search.SearchList;
@@ -31,6 +29,7 @@ import io.trainyard.node.choice.IdleSettings;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.choice.SearchFinalChoice;
 import io.trainyard.node.choice.TrainingData;
+import io.trainyard.node.lookup.RunErrors;
 import io.trainyard.node.lookup.SearchLookup;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.EventDecision;
@@ -49,6 +48,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -140,7 +140,13 @@ public final class SearchService implements Searches {
     }
     String name = naming.reserveForSearch(stem, journal.registry());
     try {
-      return append(new SearchSubmitted(event.searchId(), event.spec().withName(name), event.requestHash(), event.searchFinal())).registry();
+      return append(
+              new SearchSubmitted(
+                  event.searchId(),
+                  event.spec().withName(name),
+                  event.requestHash(),
+                  event.searchFinal()))
+          .registry();
     } finally {
       naming.release(name);
     }
@@ -150,7 +156,9 @@ public final class SearchService implements Searches {
     ScriptRequest request = search.script();
     String from = search.from();
     ScriptSpec script =
-        from == null ? request.script() : ownScript(from, person).edited(request.script().command());
+        from == null
+            ? request.script()
+            : ownScript(from, person).edited(request.script().command());
     if (script.job() == null) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST,

@@ -1,7 +1,5 @@
 package io.trainyard.node.script;
 
-import io.trainyard.node.run.RunRegistry;
-import io.trainyard.node.run.Search;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -12,6 +10,8 @@ import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.Search;
 import io.trainyard.node.team.StorageLimit;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
@@ -132,11 +132,12 @@ public final class ScriptArchives {
         registry.searches().active().stream()
             .filter(search -> Objects.equals(search.spec().run().submittedBy(), person))
             .flatMap(Search::archives);
-    Stream<String> ofRuns = registry.runs().values().stream()
-        .filter(run -> run.submission().origin() == null)
-        .filter(run -> Objects.equals(run.spec().submittedBy(), person))
-        .flatMap(run -> run.job().stream())
-        .flatMap(ScriptJob::archives);
+    Stream<String> ofRuns =
+        registry.runs().values().stream()
+            .filter(run -> run.submission().origin() == null)
+            .filter(run -> Objects.equals(run.spec().submittedBy(), person))
+            .flatMap(run -> run.job().stream())
+            .flatMap(ScriptJob::archives);
     return Stream.concat(ofRuns, ofSearches).collect(Collectors.toSet());
   }
 }

@@ -61,7 +61,8 @@ final class ScriptInbox {
   private volatile boolean hasEnd;
   private volatile @Nullable ScriptSummary summary;
 
-  ScriptInbox(ScriptTelemetry telemetry, Consumer<ScriptEvent> journal, TrialMeasures trials, Clock clock) {
+  ScriptInbox(
+      ScriptTelemetry telemetry, Consumer<ScriptEvent> journal, TrialMeasures trials, Clock clock) {
     this.telemetry = telemetry;
     this.journal = journal;
     this.trials = trials;

@@ -51,7 +51,9 @@ public final class ScriptTracker {
   }
 
   ScriptInbox inbox(Run run) {
-    return inboxes.computeIfAbsent(run.id(), id -> new ScriptInbox(telemetry, this::append, new TrialMeasures(journal), clock));
+    return inboxes.computeIfAbsent(
+        run.id(),
+        id -> new ScriptInbox(telemetry, this::append, new TrialMeasures(journal), clock));
   }
 
   void append(ScriptEvent event) {

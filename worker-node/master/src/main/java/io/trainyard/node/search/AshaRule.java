@@ -1,16 +1,16 @@
 package io.trainyard.node.search;
 
-import org.jspecify.annotations.Nullable;
 import io.trainyard.contract.search.SearchGoal;
-import java.util.Objects;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.node.run.Search;
 import io.trainyard.node.run.SearchTrial;
 import io.trainyard.node.run.SearchTrial.Report;
 import io.trainyard.node.run.TrialEndReason;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which trials ASHA (asynchronous successive halving; Li et al., 2020) stops early. After a
@@ -47,7 +47,8 @@ final class AshaRule {
     String metric = Objects.requireNonNull(search.spec().goal()).metric();
     return firstWorse(search, trial, values)
         .filter(_ -> trial.lastEpoch() < values)
-        .map(report -> new TrialEndReason.WorseScript(metric, report.score().value(), report.epoch()));
+        .map(report ->
+            new TrialEndReason.WorseScript(metric, report.score().value(), report.epoch()));
   }
 
   private static Optional<Report> firstWorse(Search search, SearchTrial trial, int epochs) {
@@ -66,7 +67,8 @@ final class AshaRule {
             .flatMap(trial -> trial.reportFrom(rung).stream())
             .filter(report -> report.offset() < own.offset())
             .toList();
-    long better = earlier.stream().filter(report -> beats(search.spec().goal(), report, own)).count();
+    long better =
+        earlier.stream().filter(report -> beats(search.spec().goal(), report, own)).count();
     return better >= Math.max(1, (earlier.size() + 1) / REDUCTION);
   }
 

@@ -1,9 +1,5 @@
 package io.trainyard.node.search;
 
-import io.trainyard.contract.run.ScriptRunSpec;
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.script.ScriptJob;
-import java.util.Objects;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -12,16 +8,20 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.Search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The command that trains a model like that of a trial again. */

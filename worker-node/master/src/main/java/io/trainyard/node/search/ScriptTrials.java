@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+
 /** What a search over a script concludes from its trials. */
 record ScriptTrials(RunRegistry registry, Search search) {
   private static final int FAILURES_TO_GIVE_UP = 3;

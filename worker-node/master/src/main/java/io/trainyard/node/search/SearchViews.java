@@ -1,15 +1,15 @@
 package io.trainyard.node.search;
 
-import io.trainyard.contract.run.TrainingSpec;
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
@@ -71,7 +71,8 @@ public final class SearchViews {
     Optional<BestTrial> best = training.flatMap(_ -> BestTrial.soFar(search, registry));
     Optional<SearchTrial> bestScript = scripts.flatMap(ScriptTrials::best);
     Optional<Run> bestRun =
-        best.map(BestTrial::run).or(() -> bestScript.flatMap(trial -> registry.find(trial.runId())));
+        best.map(BestTrial::run)
+            .or(() -> bestScript.flatMap(trial -> registry.find(trial.runId())));
     Optional<StateExplanation> obstacle =
         scripts.flatMap(all -> all.reasonToGiveUp().or(() -> waitReason(search, trials)));
     Search.End end = search.end();
@@ -149,7 +150,9 @@ public final class SearchViews {
     boolean varied =
         spec.space().keySet().stream()
             .anyMatch(HyperparameterCatalog.ENCODER.key()::equalsIgnoreCase);
-    return varied ? null : Encoder.of(spec.run().training().hyperparameters()).map(Encoder::key).orElse(null);
+    return varied
+        ? null
+        : Encoder.of(spec.run().training().hyperparameters()).map(Encoder::key).orElse(null);
   }
 
   private static Duration activeTime(Search search, Instant until) {
@@ -214,7 +217,8 @@ public final class SearchViews {
     values.replaceAll((_, value) ->
         switch (value) {
           case String text when text.matches("0|-?[1-9]\\d{0,14}") -> Long.valueOf(text);
-          case String text when text.matches("-?\\d{1,15}(\\.\\d+|(\\.\\d+)?e-?\\d\\d?)") -> Double.valueOf(text);
+          case String text when text.matches("-?\\d{1,15}(\\.\\d+|(\\.\\d+)?e-?\\d\\d?)") ->
+              Double.valueOf(text);
           default -> value;
         });
     return values;
@@ -251,7 +255,9 @@ public final class SearchViews {
     return switch (search.phase()) {
       case PAUSED -> "is paused until somebody resumes it";
       case CANCELLED -> "is being cancelled";
-      case FINISHING -> "the time is used up; the last trials " + (search.isScript() ? "run to their end" : "finish their current epoch");
+      case FINISHING ->
+          "the time is used up; the last trials "
+              + (search.isScript() ? "run to their end" : "finish their current epoch");
       case RUNNING -> running(search, registry, submitted - active);
     };
   }
@@ -279,6 +285,9 @@ public final class SearchViews {
 
   private static List<Run> active(Search search, RunRegistry registry) {
     // A script can be resumed after its search has ended.
-    return registry.trialRuns(search).filter(run -> search.end() == null && !run.hasEnded()).toList();
+    return registry
+        .trialRuns(search)
+        .filter(run -> search.end() == null && !run.hasEnded())
+        .toList();
   }
 }

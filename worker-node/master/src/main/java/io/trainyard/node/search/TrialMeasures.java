@@ -1,9 +1,9 @@
 package io.trainyard.node.search;
 
-import io.trainyard.contract.journal.JournalEvent.TrialMeasured;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.series.SeriesSample;
+import io.trainyard.contract.journal.JournalEvent.TrialMeasured;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.node.messaging.Journal;
@@ -13,6 +13,7 @@ import io.trainyard.node.run.Search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+
 /**
  * Writes into the journal what the trials of a search over a script log for its goal. All trials
  * report after the same numbers of values, so that ASHA compares equals, and ever more rarely, to

@@ -198,7 +198,8 @@ class RunSettingsTest {
   @Test
   void aSearchOfATableWithoutATypeVariesTheTabularRecipe() {
     SearchRequest search =
-        new SearchRequest("auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS, null);
+        new SearchRequest(
+            "auto", Map.of("dropout", "0,0.3"), 2, null, null, TaskRequest.DEFAULTS, null);
 
     TrainingSpec trial =
         cluster

@@ -226,7 +226,13 @@ class SearchFinalTest {
         new TaskRequest(null, null, null, null, null, null, "cars", null, null, given);
     searches.submit(
         new SearchRequest(
-            model, Map.of("learningRate", "0.01,0.02"), null, minutes, SearchMethod.GRID, run, null),
+            model,
+            Map.of("learningRate", "0.01,0.02"),
+            null,
+            minutes,
+            SearchMethod.GRID,
+            run,
+            null),
         null,
         null);
     succeed(step().trials().get(0).runId(), 0.7, 200);

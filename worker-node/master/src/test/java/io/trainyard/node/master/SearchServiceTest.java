@@ -3,14 +3,6 @@ package io.trainyard.node.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.trainyard.contract.run.ScriptRunSpec;
-import io.trainyard.node.run.RunScenario;
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.search.ScriptSearch;
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.contract.journal.JournalEvent.Submitted;
-import java.util.function.Function;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -20,11 +12,17 @@ import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunQuery;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.search.ScriptSearch;
 import io.trainyard.contract.search.SearchAction;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
@@ -33,12 +31,14 @@ import io.trainyard.contract.search.TrialView;
 import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.lookup.SearchLookup;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.search.SearchScenario;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -263,7 +263,9 @@ class SearchServiceTest {
 
     SearchView search =
         searches.submit(
-            new SearchRequest("Auto", Map.of(key, range), null, null, null, null, null), null, null);
+            new SearchRequest("Auto", Map.of(key, range), null, null, null, null, null),
+            null,
+            null);
 
     assertThat(search.model()).isEqualTo(model);
     assertThat(search.encoder()).isEqualTo(encoder);
@@ -282,14 +284,18 @@ class SearchServiceTest {
   void aSearchFromAnOwnRunGetsItsFolderAndSecrets() {
     ScriptRunSpec own = RunScenario.scriptSpec("alice", 1);
     ScriptSpec script = own.script().withCommand(List.of("python", "a.py", "--token", "abc"));
-    journal.scenario.then(Submitted.of("own", new ScriptRunSpec(script, null, List.of(), "alice"), "h"));
+    journal.scenario.then(
+        Submitted.of("own", new ScriptRunSpec(script, null, List.of(), "alice"), "h"));
     List<String> shown = List.of("python", "a.py", "--token", "***", "{lr}");
     var sent = new ScriptRequest(script.withJob(null).withCommand(shown), null, null);
     Function<@Nullable String, SearchRequest> from =
         run ->
             SearchRequest.ofScript(
                 new ScriptSearch(sent, run, new SearchGoal("f1", true, null), null),
-                Map.of("lr", "1,2"), null, null, null);
+                Map.of("lr", "1,2"),
+                null,
+                null,
+                null);
 
     SearchView search = searches.submit(from.apply("own"), null, "alice");
 

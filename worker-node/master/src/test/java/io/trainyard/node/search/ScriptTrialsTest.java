@@ -2,29 +2,30 @@ package io.trainyard.node.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.node.run.RunScenario;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.series.SeriesSample;
+import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.journal.JournalEvent.SearchControlled;
+import io.trainyard.contract.journal.JournalEvent.SearchEnded;
+import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptPoint;
+import io.trainyard.contract.script.ScriptSummary;
+import io.trainyard.contract.search.SearchAction;
+import io.trainyard.contract.search.SearchState;
+import io.trainyard.contract.search.SearchView;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunBlobIds;
+import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.run.StateExplanation;
-import io.trainyard.contract.codec.Json;
-import io.trainyard.contract.journal.JournalEvent;
-import io.trainyard.contract.journal.ScriptEvent;
-import io.trainyard.contract.journal.JournalEvent.CancelRequested;
-import io.trainyard.contract.journal.JournalEvent.SearchEnded;
-import io.trainyard.contract.journal.JournalEvent.SearchControlled;
-import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.search.SearchState;
-import io.trainyard.contract.search.SearchAction;
-import io.trainyard.contract.search.SearchView;
-import io.trainyard.contract.script.ScriptSummary;
-import io.trainyard.contract.script.ScriptPoint;
-import io.trainyard.contract.internal.series.SeriesSample;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+
 /** A search over a script, whose decisions go into a journal in memory. */
 class ScriptTrialsTest {
   private final RunScenario journal = new RunScenario();
@@ -87,7 +88,8 @@ class ScriptTrialsTest {
 
     assertThat(decide(0)).containsExactly(new SearchEnded(SearchScenario.SEARCH, "t2", null, null));
     assertThat(view().bestValue()).isEqualTo(80);
-    assertThat(view().command()).startsWith("trainyard run --queue -- python train.py --token '***'");
+    assertThat(view().command())
+        .startsWith("trainyard run --queue -- python train.py --token '***'");
   }
 
   @Test
@@ -152,7 +154,8 @@ class ScriptTrialsTest {
         IntStream.range(0, values.length)
             .mapToObj(step -> new ScriptPoint(step, 0, Map.of("f1", values[step])))
             .toList();
-    TrialMeasures.of(journal.registry(), run, new SeriesSample(), points, true).forEach(journal::then);
+    TrialMeasures.of(journal.registry(), run, new SeriesSample(), points, true)
+        .forEach(journal::then);
     assertThat(TrialMeasures.of(journal.registry(), run, new SeriesSample(), points, true))
         .as("a repeated batch")
         .isEmpty();

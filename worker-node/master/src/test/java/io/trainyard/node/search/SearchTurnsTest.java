@@ -77,7 +77,9 @@ class SearchTurnsTest {
         null,
         spec.run().withName(name).by(person),
         null,
-        spec.priority(), null, null);
+        spec.priority(),
+        null,
+        null);
   }
 
   private void submit(String person, String id, int priority) {

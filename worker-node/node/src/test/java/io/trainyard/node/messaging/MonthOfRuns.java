@@ -100,7 +100,9 @@ final class MonthOfRuns {
             null,
             spec(written),
             trained.datasetId(),
-            -100, null, null);
+            -100,
+            null,
+            null);
     writer.append(now(), new SearchSubmitted(id, search, hash(id), null));
     List<Map<String, Object>> settings = TrialSettingsGenerator.all(search);
     String best = "";

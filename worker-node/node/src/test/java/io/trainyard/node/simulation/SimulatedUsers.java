@@ -134,7 +134,8 @@ final class SimulatedUsers {
     TaskRequest common =
         new TaskRequest(
             "mnist", 1 + random.nextInt(9), null, null, null, null, "sim", null, null, Map.of());
-    return new SearchRequest("mlp", space, 5, minutes, SearchMethod.ASHA, common, null).toSpec(null);
+    return new SearchRequest("mlp", space, 5, minutes, SearchMethod.ASHA, common, null)
+        .toSpec(null);
   }
 
   private TrainingSpec spec() {

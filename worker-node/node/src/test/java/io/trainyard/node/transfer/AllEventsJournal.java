@@ -1,6 +1,5 @@
 package io.trainyard.node.transfer;
 
-import io.trainyard.node.search.SearchScenario;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Annotated;
 import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
@@ -49,6 +48,7 @@ import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.search.SearchScenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +136,9 @@ public final class AllEventsJournal {
             null,
             RunScenario.spec(),
             "dataset",
-            -100, null, null);
+            -100,
+            null,
+            null);
     then(
         new SearchSubmitted("s", spec, "hash-s", null),
         new Submitted(
@@ -154,7 +156,15 @@ public final class AllEventsJournal {
     Trial first = new Trial("script search", 1);
     then(
         new SearchSubmitted(first.searchId(), SearchScenario.scriptSpec(1, 9), "hash-t", null),
-        new Submitted("script trial", RunScenario.scriptSpec("host", 0), "hash-t", null, null, -100, first, null),
+        new Submitted(
+            "script trial",
+            RunScenario.scriptSpec("host", 0),
+            "hash-t",
+            null,
+            null,
+            -100,
+            first,
+            null),
         new JournalEvent.TrialMeasured(first.searchId(), 1, 1, 0.5),
         new CancelRequested("script trial", null, null),
         new SearchEnded(first.searchId(), null, null, null));

@@ -1,18 +1,18 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.run.RunSpec;
-import io.trainyard.contract.run.ScriptRunSpec;
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.script.ScriptJob;
-import java.util.stream.Stream;
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.contract.team.Person;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;

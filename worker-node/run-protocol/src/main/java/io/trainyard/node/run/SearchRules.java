@@ -1,21 +1,21 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.journal.JournalEvent.TrialMeasured;
-import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.contract.script.ScriptView;
-import io.trainyard.contract.search.CommandTemplate;
-import java.util.HashMap;
-import java.util.Map;
 import io.trainyard.contract.journal.JournalEvent.SearchControlled;
 import io.trainyard.contract.journal.JournalEvent.SearchEnded;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchRemoved;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
+import io.trainyard.contract.journal.JournalEvent.TrialMeasured;
 import io.trainyard.contract.journal.JournalEvent.TrialReported;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.search.CommandTemplate;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.node.run.JournalReducer.Transition;
 import io.trainyard.node.run.Search.Phase;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -58,7 +58,8 @@ final class SearchRules {
       return Transition.ignored(registry, "the search has no such script");
     }
     SearchTrial trial = search.trials().get(index);
-    var report = new SearchTrial.Report(event.count(), ScoreMetric.LOSS.of(event.value()), 0, offset);
+    var report =
+        new SearchTrial.Report(event.count(), ScoreMetric.LOSS.of(event.value()), 0, offset);
     return trial.advances(event.count())
         ? counted(registry, search.with(search.trials().with(index, trial.with(report))))
         : Transition.ignored(registry, "the value was reported before");
@@ -143,7 +144,8 @@ final class SearchRules {
       search
           .settings()
           .get(trial.number() - 1)
-          .forEach((name, value) -> config.put(name.replace('-', '_'), CommandTemplate.text(value)));
+          .forEach(
+              (name, value) -> config.put(name.replace('-', '_'), CommandTemplate.text(value)));
       return registry.with(run.with(script.withConfig(config))).with(search.plusTrial(run));
     }
     String dataset = search.spec().datasetId();
@@ -162,7 +164,13 @@ final class SearchRules {
     if (!trial.advances(event.epoch())) {
       return context.ignored("the epoch was reported before");
     }
-    SearchTrial next = trial.with(new SearchTrial.Report(event.epoch(), event.validationScore(), event.validationLoss(), context.entry().offset()));
+    SearchTrial next =
+        trial.with(
+            new SearchTrial.Report(
+                event.epoch(),
+                event.validationScore(),
+                event.validationLoss(),
+                context.entry().offset()));
     return counted(context.registry(), search.with(search.trials().with(place.number() - 1, next)));
   }
 }

@@ -1,9 +1,9 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.search.SearchGoal;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;

@@ -51,7 +51,8 @@ class SearchRulesTest {
     journal.then(
         new SearchSubmitted(
             "other",
-            new SearchSpec(SearchMethod.RANDOM, spec.space(), 1, null, spec.run(), "id", 0, null, null),
+            new SearchSpec(
+                SearchMethod.RANDOM, spec.space(), 1, null, spec.run(), "id", 0, null, null),
             "hash",
             null));
     journal.then(

@@ -1,10 +1,5 @@
 package io.trainyard.node.search;
 
-import org.jspecify.annotations.Nullable;
-import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.search.ScriptSearch;
-import io.trainyard.contract.script.ScriptRequest;
-import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.journal.JournalEvent.Claimed;
 import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
 import io.trainyard.contract.journal.JournalEvent.Started;
@@ -14,6 +9,10 @@ import io.trainyard.contract.journal.JournalEvent.TrialReported;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.search.ScriptSearch;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchSpec;
@@ -24,6 +23,7 @@ import io.trainyard.node.testing.SampleRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the journal of a search, whose trials have the run ids {@code t1}, {@code t2} etc. */
 public final class SearchScenario {

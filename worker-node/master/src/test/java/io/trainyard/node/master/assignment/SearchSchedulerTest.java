@@ -193,7 +193,8 @@ class SearchSchedulerTest {
   void afterItsMinutesASearchFinishesTheCurrentEpochs() {
     SearchSpec usual = SearchScenario.spec(SearchMethod.RANDOM, 5);
     SearchSpec limited =
-        new SearchSpec(usual.method(), usual.space(), 5, 1, usual.run(), null, usual.priority(), null, null);
+        new SearchSpec(
+            usual.method(), usual.space(), 5, 1, usual.run(), null, usual.priority(), null, null);
     scenario.submitted(limited).runningTrial().reported(1, 1, 0.5).trial();
     Instant start = Objects.requireNonNull(scenario.search().activeTime().since());
     core.onHeartbeat(TestHeartbeat.of(one).busy().build(), start.plusSeconds(59));
@@ -220,7 +221,8 @@ class SearchSchedulerTest {
     TrainingSpec named =
         TrainingSpec.of(ModelType.MLP, "mnist", settings, "My digits", List.of(), 1);
     scenario
-        .submitted(new SearchSpec(usual.method(), usual.space(), 2, null, named, null, -100, null, null))
+        .submitted(
+            new SearchSpec(usual.method(), usual.space(), 2, null, named, null, -100, null, null))
         .runningTrial()
         .runningTrial()
         .succeeded(1, 0.9)
