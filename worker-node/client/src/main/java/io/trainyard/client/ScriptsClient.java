@@ -46,7 +46,8 @@ public final class ScriptsClient {
 
   /**
    * Returns a client that reports for this attempt of a resumed run, or downloads the files that
-   * this earlier attempt has left. Null stands for a run that was not resumed, or its current files.
+   * this earlier attempt has left. Null stands for a run that was not resumed, or its current
+   * files.
    */
   public ScriptsClient ofAttempt(@Nullable Integer number) {
     return new ScriptsClient(calls, submissionRetry, number);
@@ -68,8 +69,7 @@ public final class ScriptsClient {
   }
 
   public ScriptReceipt report(String runId, ScriptReport report) {
-    Call call =
-        call(Route.SCRIPT_BATCHES, runId).bytes("application/json", Json.compact(report));
+    Call call = call(Route.SCRIPT_BATCHES, runId).bytes("application/json", Json.compact(report));
     return calls.json(call.asRepeatable(), ScriptReceipt.class);
   }
 

@@ -68,7 +68,8 @@ public final class FilesCommand extends ClusterCommand {
       throw new UsageException(
           "Only the run of a script has files. For a model, see `trainyard model download`.");
     }
-    ScriptView script = attempt == null ? current : current.withFiles(current.earlier(attempt).files());
+    ScriptView script =
+        attempt == null ? current : current.withFiles(current.earlier(attempt).files());
     new ScriptFacts(script, Sentences.PLAIN).unsent().ifPresent(context.terminal()::notice);
     List<ScriptFile> files =
         names.isEmpty()
@@ -106,7 +107,12 @@ public final class FilesCommand extends ClusterCommand {
    * Downloads files in place of earlier ones, names those that it skips, and returns the others.
    */
   public static List<ScriptFile> save(
-      CommandContext context, String id, @Nullable Integer attempt, List<ScriptFile> files, Path folder, boolean shown) {
+      CommandContext context,
+      String id,
+      @Nullable Integer attempt,
+      List<ScriptFile> files,
+      Path folder,
+      boolean shown) {
     Map<ScriptFile, Path> saved = new LinkedHashMap<>();
     for (ScriptFile file : files) {
       Path target = SavedFiles.target(folder, file.name(), saved.values()).orElse(null);
@@ -125,7 +131,12 @@ public final class FilesCommand extends ClusterCommand {
   }
 
   private static void download(
-      CommandContext context, String id, @Nullable Integer attempt, ScriptFile file, Path target, boolean shown) {
+      CommandContext context,
+      String id,
+      @Nullable Integer attempt,
+      ScriptFile file,
+      Path target,
+      boolean shown) {
     try (var progress =
         new TransferProgressLine(
             context.terminal(), shown, file.name(), "Checking " + file.name())) {

@@ -60,7 +60,11 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     ScriptRun run =
         resume == null
             ? ScriptRun.begin(context::client, request, messages)
-            : ScriptRun.resume(context::client, RunLookup.find(context.client(), resume).runId(), request, messages);
+            : ScriptRun.resume(
+                context::client,
+                RunLookup.find(context.client(), resume).runId(),
+                request,
+                messages);
     return track(run, launch, diff);
   }
 

@@ -66,7 +66,10 @@ public record QueuedScript(
   private RunView follow(RunView run) throws InterruptedException {
     try (var follower =
         new RunFollower(
-            context.client(), run.runId(), new Output(this, run), ChronoUnit.FOREVER.getDuration())) {
+            context.client(),
+            run.runId(),
+            new Output(this, run),
+            ChronoUnit.FOREVER.getDuration())) {
       return follower.awaitEnd();
     }
   }
@@ -122,7 +125,8 @@ public record QueuedScript(
     /** The stream of a resumed run begins with its earlier attempts. */
     private boolean isEarlier(StreamEvent event) {
       return switch (event) {
-        case StreamEvent.Log(LogLine line) -> line.attempt() != null && line.attempt() <= lastEarlierAttempt;
+        case StreamEvent.Log(LogLine line) ->
+            line.attempt() != null && line.attempt() <= lastEarlierAttempt;
         case StreamEvent.Change(RunChange change) ->
             change.attempt() + (change.state() == RunState.QUEUED ? 1 : 0) <= lastEarlierAttempt;
         default -> false;

@@ -30,7 +30,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code trainyard resume}: resumes paused runs, and starts ended scripts again with their files. */
+/**
+ * {@code trainyard resume}: resumes paused runs, and starts ended scripts again with their files.
+ */
 @Command(name = "resume", mixinStandardHelpOptions = true)
 public final class ResumeCommand extends MultiRunCommand {
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -54,14 +56,16 @@ public final class ResumeCommand extends MultiRunCommand {
   @Override
   public Integer call() {
     if (references().isEmpty()) {
-      throw new UsageException("Name the run before --, as in `trainyard resume last -- --epochs 20`.");
+      throw new UsageException(
+          "Name the run before --, as in `trainyard resume last -- --epochs 20`.");
     }
     return Math.max(super.call(), scriptExitCode);
   }
 
   /** The words after {@code --}, which the parser counts among the runs; null without it. */
   private @Nullable List<String> arguments() {
-    List<String> words = Objects.requireNonNull(spec).root().commandLine().getParseResult().expandedArgs();
+    List<String> words =
+        Objects.requireNonNull(spec).root().commandLine().getParseResult().expandedArgs();
     return words.contains("--") ? words.subList(words.indexOf("--") + 1, words.size()) : null;
   }
 

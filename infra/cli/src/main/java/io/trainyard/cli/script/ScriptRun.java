@@ -37,7 +37,8 @@ final class ScriptRun implements ScriptSink {
   private static final String FILE = "run.json";
 
   /** With this, a later command can deliver the spool. */
-  record Saved(ScriptRequest request, String key, @Nullable String runId, @Nullable Integer attempt) {}
+  record Saved(
+      ScriptRequest request, String key, @Nullable String runId, @Nullable Integer attempt) {}
 
   private final Supplier<TrainyardClient> clients;
   private final ScriptMessages messages;
@@ -60,7 +61,8 @@ final class ScriptRun implements ScriptSink {
   static ScriptRun begin(
       Supplier<TrainyardClient> clients, ScriptRequest request, ScriptMessages messages) {
     ScriptRun run =
-        new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null, null), messages);
+        new ScriptRun(
+            clients, new Saved(request, UUID.randomUUID().toString(), null, null), messages);
     try {
       var _ =
           CompletableFuture.supplyAsync(run::begun, DaemonThreads.perTask("script-begin"))
@@ -78,7 +80,10 @@ final class ScriptRun implements ScriptSink {
 
   /** Waits for the master, because only that knows from which steps the script counts on. */
   static ScriptRun resume(
-      Supplier<TrainyardClient> clients, String id, ScriptRequest request, ScriptMessages messages) {
+      Supplier<TrainyardClient> clients,
+      String id,
+      ScriptRequest request,
+      ScriptMessages messages) {
     String key = UUID.randomUUID().toString();
     RunView view = clients.get().scripts().begin(request, id, key);
     messages.say("This is attempt %d of run %s.".formatted(view.attempt(), id));
@@ -163,7 +168,8 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public ScriptSink forRun(String runId) {
-    var run = new ScriptRun(this::client, new Saved(saved.request(), saved.key(), runId, null), messages);
+    var run =
+        new ScriptRun(this::client, new Saved(saved.request(), saved.key(), runId, null), messages);
     run.name = null;
     return run;
   }

@@ -8,7 +8,6 @@ import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.store.blob.EmbeddingRows.Stored;
 import io.trainyard.store.table.MetricPosition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -127,7 +126,9 @@ final class MetricSample {
                   point.network(),
                   point.findings(),
                   new ScriptData(List.of(), script.probe(), null, null));
-      if (script != null && point.network() != null && reports.removeIf(it -> it.attempt() < point.attempt())) {
+      if (script != null
+          && point.network() != null
+          && reports.removeIf(it -> it.attempt() < point.attempt())) {
         // A resumed script numbers its measurements from the beginning.
         reportBytes = Json.bytes(reports).length;
       }

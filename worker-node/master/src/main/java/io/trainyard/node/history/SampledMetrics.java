@@ -58,7 +58,9 @@ public record SampledMetrics(
     SeriesSample series = series(runId);
     return metric ->
         action.accept(
-            metric instanceof Metric.Iteration batch ? MetricSample.shownIn(series, batch) : metric);
+            metric instanceof Metric.Iteration batch
+                ? MetricSample.shownIn(series, batch)
+                : metric);
   }
 
   private MetricSample current(String runId) {

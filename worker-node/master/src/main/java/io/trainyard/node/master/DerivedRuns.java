@@ -80,7 +80,8 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     // With other arguments it is another experiment, which gets a name of its own.
     var spec =
         command == null
-            ? new ScriptRunSpec(asSubmitted(script, parent.resumed()), parent.annotations().name(), tags, person)
+            ? new ScriptRunSpec(
+                asSubmitted(script, parent.resumed()), parent.annotations().name(), tags, person)
             : new ScriptRunSpec(script.edited(command), null, tags, person);
     return NewRun.of(spec, new Lineage(parent.id(), Kind.RETRY), parent.priority());
   }

@@ -172,7 +172,9 @@ public final class SubmissionService {
       // Exports contain the hash of the request, so it must not depend on a secret.
       Object body = command == null ? "" : Secrets.masked(command);
       return submitOnce(
-          idempotencyKey, List.of(parent, body), () -> DerivedRuns.requeue(script, person, command));
+          idempotencyKey,
+          List.of(parent, body),
+          () -> DerivedRuns.requeue(script, person, command));
     } else if (command != null) {
       throw RunErrors.of(
           ErrorCode.ILLEGAL_TRANSITION, "Only a queued script takes another command.", parentId);

@@ -237,10 +237,15 @@ final class ScriptInbox {
     // The media of a batch whose metric was not stored will be sent again.
     List<MediaTable.Entry> media =
         telemetry.media().entries(run.id()).stream()
-            .filter(entry -> entry.batch() <= Math.max(series.sequence(), firstSequence(run.resumed())))
+            .filter(
+                entry -> entry.batch() <= Math.max(series.sequence(), firstSequence(run.resumed())))
             .toList();
     return new Known(
-        new ScriptProgress(series, telemetry.reports(run.id()).stream().filter(it -> it.attempt() == run.attemptNumber()).toList()),
+        new ScriptProgress(
+            series,
+            telemetry.reports(run.id()).stream()
+                .filter(it -> it.attempt() == run.attemptNumber())
+                .toList()),
         new LoggedFindings(run, telemetry),
         new MediaFilter(media),
         run.resumed());

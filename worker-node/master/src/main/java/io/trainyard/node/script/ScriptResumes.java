@@ -66,7 +66,8 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
       throw refusal(
           run,
           "The cluster does not have the folder of this script. Start it there again with `trainyard run --resume %s -- COMMAND`, or pass resume to trainyard.init.");
-    } else if (isOnline.test(run.lastAttempt().orElseThrow().worker()) && tracker.expectsFiles(run)) {
+    } else if (isOnline.test(run.lastAttempt().orElseThrow().worker())
+        && tracker.expectsFiles(run)) {
       throw filesArriving(run);
     }
     ScriptSpec script = run.spec().asScript().orElseThrow();
@@ -94,7 +95,8 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
     ScriptInbox inbox = tracker.inbox(known);
     // No report of the earlier attempt may come between reading its state and the event.
     synchronized (inbox) {
-      Run run = journal.registry().find(known.id()).orElseThrow(() -> RunErrors.notFound(known.id()));
+      Run run =
+          journal.registry().find(known.id()).orElseThrow(() -> RunErrors.notFound(known.id()));
       if (run.submission().origin() != null) {
         throw refusal(run, "Run %s was imported, so it cannot be resumed here.");
       } else if (!Objects.equals(run.spec().submittedBy(), person)) {
@@ -130,7 +132,8 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
         && owned.intent() == RunPhase.Intent.CANCEL) {
       throw filesArriving(run);
     } else if (!run.hasEnded()) {
-      throw refusal(run, "Run %s has not ended. If its computer is lost, cancel it, then resume it.")
+      throw refusal(
+              run, "Run %s has not ended. If its computer is lost, cancel it, then resume it.")
           .withReason(ReasonCode.RUN_NOT_ENDED);
     } else if (run.attempts().stream().allMatch(attempt -> attempt.started() == null)) {
       throw refusal(run, "Run %s has never started, so there is nothing to resume. Retry it.");
@@ -161,7 +164,8 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
         new ScriptRunSpec(wanted.script(), spec.name(), spec.tags(), spec.submittedBy()),
         start.files(),
         resumption,
-        Stream.concat(start.setAside().stream(), IntStream.rangeClosed(start.attempt() + 1, last).boxed())
+        Stream.concat(
+                start.setAside().stream(), IntStream.rangeClosed(start.attempt() + 1, last).boxed())
             .toList());
   }
 

@@ -108,7 +108,8 @@ public record ScriptService(
       Run run = first;
       if (training.number() > 1) {
         String person = first.spec().submittedBy();
-        String key = TrainingIds.key(ResumeRules.commandOf(first, first.attemptNumber()), training.number());
+        String key =
+            TrainingIds.key(ResumeRules.commandOf(first, first.attemptNumber()), training.number());
         run = script(begin(labels.furtherRun(), person, key).runId());
         labels
             .changes(first, new ScriptTraining(1, null, null, null), true)
@@ -201,7 +202,8 @@ public record ScriptService(
   }
 
   @Override
-  public ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt) throws IOException {
+  public ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt)
+      throws IOException {
     ScriptFile.checkName(name);
     Run run = started(sender);
     if (Files.size(content) > ScriptLimits.MAX_FILE_BYTES) {
@@ -227,7 +229,9 @@ public record ScriptService(
     return file;
   }
 
-  /** In a full run, the oldest file of an earlier attempt gives way, or no checkpoint could follow. */
+  /**
+   * In a full run, the oldest file of an earlier attempt gives way, or no checkpoint could follow.
+   */
   private static Optional<ScriptFile> makingRoom(Run run, String name) {
     List<ScriptFile> files = run.files();
     if (files.size() < ScriptLimits.MAX_FILES
@@ -238,7 +242,8 @@ public record ScriptService(
         Objects.requireNonNull(run.script()).earlier().stream()
             .flatMap(attempt -> attempt.files().stream())
             .filter(file -> !file.describesRun() && files.contains(file))
-            .min(Comparator.comparingLong(file -> Objects.requireNonNullElse(file.modifiedAt(), 0L)))
+            .min(
+                Comparator.comparingLong(file -> Objects.requireNonNullElse(file.modifiedAt(), 0L)))
             .orElseThrow(() ->
                 new TrainyardException(
                     ErrorCode.ILLEGAL_TRANSITION,
@@ -257,12 +262,13 @@ public record ScriptService(
   @Override
   public ScriptFile file(String runId, @Nullable Integer attempt, String name) {
     ScriptView script = Objects.requireNonNull(script(runId).script());
-    return (attempt == null ? script.files() : script.earlier(attempt).files()).stream()
-        .filter(file -> file.name().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            new TrainyardException(
-                ErrorCode.NOT_FOUND, "The run has no file \"" + Words.printable(name) + "\"."));
+    return (attempt == null ? script.files() : script.earlier(attempt).files())
+        .stream()
+            .filter(file -> file.name().equals(name))
+            .findFirst()
+            .orElseThrow(() ->
+                new TrainyardException(
+                    ErrorCode.NOT_FOUND, "The run has no file \"" + Words.printable(name) + "\"."));
   }
 
   @Override

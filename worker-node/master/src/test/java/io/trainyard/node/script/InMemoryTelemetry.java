@@ -56,8 +56,9 @@ public final class InMemoryTelemetry implements ScriptTelemetry {
   @Override
   public SeriesSample series(String runId) {
     SeriesSample sample = new SeriesSample();
-    metrics.forEach(
-        metric -> sample.add(metric.attempt(), metric.sequence(), Objects.requireNonNull(metric.script()).points()));
+    metrics.forEach(metric ->
+        sample.add(
+            metric.attempt(), metric.sequence(), Objects.requireNonNull(metric.script()).points()));
     return sample;
   }
 

@@ -64,7 +64,8 @@ class ScriptResumesTest {
     scenario
         .opened("a", attempt)
         .then(new JournalEvent.Claimed("a", attempt, owner))
-        .then(new JournalEvent.Started("a", attempt, owner, 0, RunScenario.START, RunScenario.START));
+        .then(
+            new JournalEvent.Started("a", attempt, owner, 0, RunScenario.START, RunScenario.START));
   }
 
   private void failWith(String checkpoint) {
@@ -130,7 +131,9 @@ class ScriptResumesTest {
 
     resume(2);
 
-    assertThat(run().attempts()).extracting(Attempt::isSetAside).containsExactly(false, false, true, false);
+    assertThat(run().attempts())
+        .extracting(Attempt::isSetAside)
+        .containsExactly(false, false, true, false);
   }
 
   @Test
@@ -204,7 +207,11 @@ class ScriptResumesTest {
     resumes.queue(run(), new ResumeRequest(List.of("--fast"), null), "bob", null);
     var event =
         new ScriptEvent.ScriptResumed(
-            "a", (ScriptRunSpec) run().spec(), run().files(), Objects.requireNonNull(run().resumed()), List.of());
+            "a",
+            (ScriptRunSpec) run().spec(),
+            run().files(),
+            Objects.requireNonNull(run().resumed()),
+            List.of());
 
     Run known = new RunScenario().then(event).opened("a", 2).run("a");
 

@@ -30,7 +30,11 @@ public record JournalRunStates(Journal journal) {
       RunStateChange current, @Nullable StreamPosition metrics, @Nullable StreamPosition logs) {}
 
   Optional<RunSummary> find(String runId) {
-    return journal.registry().find(runId).filter(run -> !ResumeRules.isKnownInPart(run)).map(JournalRunStates::summary);
+    return journal
+        .registry()
+        .find(runId)
+        .filter(run -> !ResumeRules.isKnownInPart(run))
+        .map(JournalRunStates::summary);
   }
 
   /** Returns which metrics and log lines of the run count; all of them if the run is unknown. */
@@ -43,7 +47,8 @@ public record JournalRunStates(Journal journal) {
    * called before the journal is replayed, it misses only changes that are older than {@link
    * #firstReported}. The listeners must not block.
    *
-   * @param onOldChange called for each change before that, with the id and whether the run has ended
+   * @param onOldChange called for each change before that, with the id and whether the run has
+   *     ended
    */
   void listen(Consumer<RunStateChange> onChange, BiConsumer<String, Boolean> onOldChange) {
     journal.listen((entry, decision, registry) -> {
@@ -57,7 +62,10 @@ public record JournalRunStates(Journal journal) {
 
   /** A starting node replays many more changes than it keeps for its streams. */
   private void report(
-      Run run, JournalEntry entry, Consumer<RunStateChange> onChange, BiConsumer<String, Boolean> onOldChange) {
+      Run run,
+      JournalEntry entry,
+      Consumer<RunStateChange> onChange,
+      BiConsumer<String, Boolean> onOldChange) {
     if (entry.offset() >= firstReported()) {
       onChange.accept(change(run, entry));
     } else {

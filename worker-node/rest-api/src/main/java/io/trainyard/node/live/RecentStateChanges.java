@@ -64,9 +64,12 @@ final class RecentStateChanges {
         cursor >= completeFrom);
   }
 
-  /** Whoever follows a resumed script would take the end of an earlier attempt for that of the run. */
+  /**
+   * Whoever follows a resumed script would take the end of an earlier attempt for that of the run.
+   */
   private static List<LiveEvent> withoutEarlierEnds(List<LiveEvent> changes) {
-    long goesOn = changes.stream().filter(e -> !e.endsRun()).mapToLong(LiveEvent::next).max().orElse(0);
+    long goesOn =
+        changes.stream().filter(e -> !e.endsRun()).mapToLong(LiveEvent::next).max().orElse(0);
     return changes.stream().filter(e -> !e.endsRun() || e.next() > goesOn).toList();
   }
 }

@@ -36,11 +36,17 @@ public interface Scripts {
 
   /** Continues the run of a script that its user has started, and now starts again. */
   RunView beginAgain(
-      String runId, ScriptRequest request, @Nullable String person, @Nullable String idempotencyKey);
+      String runId,
+      ScriptRequest request,
+      @Nullable String person,
+      @Nullable String idempotencyKey);
 
   /** Queues a script that has ended again, or resumes any paused run. */
   RunView resume(
-      String runId, ResumeRequest request, @Nullable String person, @Nullable String idempotencyKey);
+      String runId,
+      ResumeRequest request,
+      @Nullable String person,
+      @Nullable String idempotencyKey);
 
   /** Stores the zip file of a folder or of data for a job of this person. */
   ScriptArchive storeArchive(Path zip, Person person) throws IOException;
@@ -59,7 +65,8 @@ public interface Scripts {
 
   ScriptMediaList media(String runId, String name, long step);
 
-  ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt) throws IOException;
+  ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt)
+      throws IOException;
 
   void removeFile(Sender sender, String name);
 

@@ -48,12 +48,18 @@ public record Caller(Person person, boolean lends, @Nullable String computer) {
         .anyMatch(number ->
             attempt != null
                 ? attempt.equals(Integer.toString(number))
-                : resumed == null ? number == run.attemptNumber() : number <= resumed.afterAttempt());
+                : resumed == null
+                    ? number == run.attemptNumber()
+                    : number <= resumed.afterAttempt());
   }
 
   private IntStream claimed(Run run) {
     return run.attempts().stream()
-        .filter(it -> computer != null && it.owner() != null && run.job().isPresent() && JoinedWorkers.include(it.owner().workerId(), computer))
+        .filter(it ->
+            computer != null
+                && it.owner() != null
+                && run.job().isPresent()
+                && JoinedWorkers.include(it.owner().workerId(), computer))
         .filter(it -> it.started() != null || it.number() == run.attemptNumber())
         .mapToInt(Attempt::number);
   }

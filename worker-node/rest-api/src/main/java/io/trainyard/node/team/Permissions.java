@@ -31,7 +31,11 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
   /** All that a computer may do with the script of another person, which it runs. */
   private static final Set<Route> OF_RUNNING_COMPUTER =
       Set.of(
-          Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_FILE_REMOVE, Route.SCRIPT_END, Route.SCRIPT_TRAINING);
+          Route.SCRIPT_BATCHES,
+          Route.SCRIPT_FILE_STORE,
+          Route.SCRIPT_FILE_REMOVE,
+          Route.SCRIPT_END,
+          Route.SCRIPT_TRAINING);
 
   public People people() {
     return storage.people();
@@ -98,7 +102,8 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
         () -> event.ifPresent(code -> storage.actions().record(code, caller.name(), subject)));
   }
 
-  private Optional<Run> hostedRun(Route route, Caller caller, Map<String, String> path, @Nullable String attempt) {
+  private Optional<Run> hostedRun(
+      Route route, Caller caller, Map<String, String> path, @Nullable String attempt) {
     RunRegistry registry = storage.registry().get();
     return Optional.ofNullable(path.get("run"))
         .filter(id -> OF_RUNNING_COMPUTER.contains(route))

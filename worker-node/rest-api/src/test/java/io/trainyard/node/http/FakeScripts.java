@@ -77,12 +77,14 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   }
 
   @Override
-  public RunView beginAgain(String runId, ScriptRequest request, @Nullable String person, @Nullable String key) {
+  public RunView beginAgain(
+      String runId, ScriptRequest request, @Nullable String person, @Nullable String key) {
     return backend.answer("begin again " + runId, Route.SCRIPT_BEGIN, RunView.class);
   }
 
   @Override
-  public RunView resume(String runId, ResumeRequest request, @Nullable String person, @Nullable String key) {
+  public RunView resume(
+      String runId, ResumeRequest request, @Nullable String person, @Nullable String key) {
     return backend.answer("resume " + runId, Route.RUN_RESUME, RunView.class);
   }
 

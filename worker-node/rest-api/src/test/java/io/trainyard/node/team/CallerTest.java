@@ -97,7 +97,9 @@ class CallerTest {
         .opened("script", 1)
         .claimed("script", desk)
         .then(RunScenario.end("script", RunState.FAILED, 1))
-        .then(new ScriptEvent.ScriptResumed("script", RunScenario.scriptSpec("bob", 0), List.of(), resumption, List.of()))
+        .then(
+            new ScriptEvent.ScriptResumed(
+                "script", RunScenario.scriptSpec("bob", 0), List.of(), resumption, List.of()))
         .opened("script", 2)
         .then(new JournalEvent.Claimed("script", 2, laptop));
     Person alice = new Person("alice", Role.VIEWER, null, null, List.of());

@@ -124,8 +124,8 @@ public record RunRegistry(
 
   /**
    * Returns the journal offset from which on all events are needed to continue the work. All
-   * earlier ones concern runs and searches that have ended, and only a resume (R17), which
-   * needs no earlier event, changes these again.
+   * earlier ones concern runs and searches that have ended, and only a resume (R17), which needs no
+   * earlier event, changes these again.
    */
   public long firstNeededOffset() {
     long runsFrom =

@@ -34,7 +34,8 @@ final class ScriptRules {
   /** A script that its user has started needs no worker. Its attempt holds its telemetry. */
   static Run tracked(Run submitted, ScriptSpec script, Instant at) {
     Attempt attempt =
-        Attempt.open(submitted.attemptNumber() + 1, computerOf(script), at).claimed(new Owner(computerOf(script), 0));
+        Attempt.open(submitted.attemptNumber() + 1, computerOf(script), at)
+            .claimed(new Owner(computerOf(script), 0));
     return submitted
         .with(submitted.attempts().plus(attempt))
         .enterPhase(new RunPhase.Tracked(), at, running(script).sentence());
@@ -107,7 +108,8 @@ final class ScriptRules {
                     summary,
                     List.copyOf(files.values()),
                     script.exitCode(),
-                    event.unsent() == null ? script.unsent() : event.unsent(), script.resumed())));
+                    event.unsent() == null ? script.unsent() : event.unsent(),
+                    script.resumed())));
   }
 
   /** The attempt gets no last iteration, so that points count whenever they arrive. */
@@ -132,7 +134,9 @@ final class ScriptRules {
                     script.config(),
                     script.summary(),
                     script.files(),
-                    end.exitCode(), script.unsent(), script.resumed()));
+                    end.exitCode(),
+                    script.unsent(),
+                    script.resumed()));
     if (state == RunState.SUCCEEDED) {
       return context.ended(closed, new RunPhase.Completed(), PlainRunReasons.SUCCEEDED);
     } else if (state == RunState.CANCELLED) {

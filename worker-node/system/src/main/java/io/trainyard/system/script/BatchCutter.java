@@ -12,7 +12,6 @@ import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.script.Secrets;
 import io.trainyard.contract.telemetry.Metric;
-import io.trainyard.contract.telemetry.Metric.WorkerLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -88,7 +88,8 @@ class SeriesSampleTest {
 
   private static SeriesSample logged(IntToDoubleFunction value) {
     SeriesSample sample = new SeriesSample();
-    sample.add(1, 
+    sample.add(
+        1,
         1,
         IntStream.range(0, 5_000)
             .mapToObj(step -> new ScriptPoint(step, 0, Map.of("x", value.applyAsDouble(step))))
@@ -97,14 +98,16 @@ class SeriesSampleTest {
   }
 
   @RepeatedTest(20)
-  void aLaterAttemptHidesEarlierValuesOfItsNamesFromItsFirstStepOn(RepetitionInfo seed) throws IOException {
+  void aLaterAttemptHidesEarlierValuesOfItsNamesFromItsFirstStepOn(RepetitionInfo seed)
+      throws IOException {
     Random random = new Random(seed.getCurrentRepetition());
     int end = 2 + random.nextInt(random.nextBoolean() ? 900 : 9_000);
     int from = random.nextInt(end);
     SeriesSample first = new SeriesSample();
     first.add(1, 1, steps(0, end, Map.of("loss", 1.0, "other", 1.0)));
     first.add(2, 2, steps(from, from + 1, Map.of("loss", 2.0)));
-    SeriesSample sample = SeriesSample.of(Json.read(Json.bytes(first.stored()), SeriesSample.Stored.class));
+    SeriesSample sample =
+        SeriesSample.of(Json.read(Json.bytes(first.stored()), SeriesSample.Stored.class));
 
     sample.add(2, 3, steps(from + 1, from + 10, Map.of("loss", 2.0)));
 
@@ -113,7 +116,8 @@ class SeriesSampleTest {
     assertThat(loss.means()).hasSameSizeAs(loss.values());
     assertThat(loss.count()).isBetween(end < 1_000 ? from + 10L : from - 64L, from + 10L);
     assertThat(sample.curve("other").count()).isEqualTo(end);
-    assertThat(List.of(sample.counts(1, "loss", from - 1), sample.counts(1, "other", from))).containsOnly(true);
+    assertThat(List.of(sample.counts(1, "loss", from - 1), sample.counts(1, "other", from)))
+        .containsOnly(true);
     assertThat(sample.counts(1, "loss", from)).isFalse();
   }
 

@@ -37,9 +37,7 @@ public final class DroppedCheckpointFinder implements Journal.Listener {
     if (entry.event() instanceof RunEvent event) {
       Run before = previous.runs().get(event.runId());
       Run after = registry.runs().get(event.runId());
-      if (before != null
-          && after != null
-          && changesFiles(event)) {
+      if (before != null && after != null && changesFiles(event)) {
         Set<String> kept = RunBlobIds.ofScript(after).collect(Collectors.toSet());
         ScriptFile sent = event instanceof ScriptEvent.ScriptUpdated it ? it.file() : null;
         Stream.concat(RunBlobIds.keptFiles(before), Stream.ofNullable(sent))

@@ -35,7 +35,9 @@ record LiveFile(Path workspace, String path) {
   private static final Set<OpenOption> READING =
       Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
 
-  /** Copies it with its time. Returns false if it is being written, or is no longer a plain file. */
+  /**
+   * Copies it with its time. Returns false if it is being written, or is no longer a plain file.
+   */
   boolean copyTo(Path copy) throws IOException {
     try {
       BasicFileAttributes before = attributes();
@@ -46,7 +48,12 @@ record LiveFile(Path workspace, String path) {
       }
       long copied;
       try (SeekableByteChannel in = open();
-          FileChannel out = FileChannel.open(copy, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+          FileChannel out =
+              FileChannel.open(
+                  copy,
+                  StandardOpenOption.CREATE,
+                  StandardOpenOption.TRUNCATE_EXISTING,
+                  StandardOpenOption.WRITE)) {
         copied = out.transferFrom(in, 0, before.size());
       }
       Files.setLastModifiedTime(copy, before.lastModifiedTime());
@@ -87,7 +94,8 @@ record LiveFile(Path workspace, String path) {
   /** The processes of the script are the only descendants of the worker. */
   private static boolean isBeingWritten(BasicFileAttributes file) throws IOException {
     boolean known = Files.isDirectory(Path.of("/proc/self/fd"));
-    for (ProcessHandle process : known ? ProcessHandle.current().descendants().toList() : List.<ProcessHandle>of()) {
+    for (ProcessHandle process :
+        known ? ProcessHandle.current().descendants().toList() : List.<ProcessHandle>of()) {
       try (var descriptors = Files.newDirectoryStream(Path.of("/proc/" + process.pid() + "/fd"))) {
         for (Path descriptor : descriptors) {
           if (writes(descriptor, file)) {

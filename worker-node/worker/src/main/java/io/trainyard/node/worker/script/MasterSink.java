@@ -40,7 +40,10 @@ public final class MasterSink implements ScriptSink {
       String token =
           node.auth() == AuthMode.TOKEN ? Files.readString(node.tokenFile()).strip() : "";
       ClientConfig config = ClientConfig.of(node.master().urls(), token);
-      return new MasterSink(TrainyardClient.ofOwnCluster(config, node.tokenFile()), workspace.runId(), workspace.resumedAttempt().orElse(null));
+      return new MasterSink(
+          TrainyardClient.ofOwnCluster(config, node.tokenFile()),
+          workspace.runId(),
+          workspace.resumedAttempt().orElse(null));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

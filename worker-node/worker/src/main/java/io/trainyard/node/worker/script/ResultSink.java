@@ -66,7 +66,9 @@ final class ResultSink implements ScriptSink {
       }
     }
     if (!cut.isEmpty()) {
-      leftOut.accept("Not sent back, because the end of the script may have cut them off: " + FileList.of(cut));
+      leftOut.accept(
+          "Not sent back, because the end of the script may have cut them off: "
+              + FileList.of(cut));
       cut.forEach(results::remove);
     }
     return results;

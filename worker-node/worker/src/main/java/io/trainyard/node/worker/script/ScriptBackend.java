@@ -85,7 +85,9 @@ public final class ScriptBackend implements TrainingBackend {
       return engine.start(attempt, listener);
     }
     engine.help(current -> Optional.empty());
-    ScriptSession session = new ScriptSession(attempt, Objects.requireNonNull(reservedScript), listener, resources, reserved);
+    ScriptSession session =
+        new ScriptSession(
+            attempt, Objects.requireNonNull(reservedScript), listener, resources, reserved);
     reserved = GpuLease.NONE;
     thread.execute(session);
     return session;

@@ -76,7 +76,11 @@ record ScriptFolder(Path work, ScriptJob job, ScriptResources.Archives archives,
       throws IOException, InterruptedException {
     Path zip = work.resolve("archive.zip");
     steps.say("Fetching " + what + ".");
-    fetch(what, id, zip, Objects.requireNonNullElse(job.bytes(), Map.<String, Long>of()).getOrDefault(id, 0L));
+    fetch(
+        what,
+        id,
+        zip,
+        Objects.requireNonNullElse(job.bytes(), Map.<String, Long>of()).getOrDefault(id, 0L));
     ScriptZip.unpack(Files.newInputStream(zip), target, maxBytes, steps::checkStop);
     PatientFiles.delete(zip);
   }

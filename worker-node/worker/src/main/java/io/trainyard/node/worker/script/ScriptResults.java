@@ -74,7 +74,8 @@ final class ScriptResults {
   }
 
   boolean hasWeights() {
-    return files.values().stream().anyMatch(file -> isWeights(file.path()) && refusal(file, 0).isEmpty());
+    return files.values().stream()
+        .anyMatch(file -> isWeights(file.path()) && refusal(file, 0).isEmpty());
   }
 
   /** The first folder and the extension. */

@@ -75,7 +75,9 @@ final class ScriptSession implements TrainingSession, Runnable {
     this.resumed = before.resumed();
     this.restored = before.files().stream().filter(file -> !file.describesRun()).toList();
     this.workspace =
-        resources.workspaces().of(attempt.runId() + (resumed == null ? "" : "." + attempt.attempt()));
+        resources
+            .workspaces()
+            .of(attempt.runId() + (resumed == null ? "" : "." + attempt.attempt()));
   }
 
   /** The master ends the run when it gets the end, so the outcome counts only if that fails. */
@@ -163,7 +165,8 @@ final class ScriptSession implements TrainingSession, Runnable {
     return shuttingDown ? SHUTDOWN_PATIENCE : usual;
   }
 
-  private ScriptEnd execute(ScriptFolder folder, FileSnapshots snapshots) throws InterruptedException {
+  private ScriptEnd execute(ScriptFolder folder, FileSnapshots snapshots)
+      throws InterruptedException {
     String person = Person.nameOf(attempt.spec().submittedBy());
     folder.steps().host().hide(script.command(), folder.job().variables());
     try (ScriptCache cache = resources.cache(person)) {
@@ -226,8 +229,7 @@ final class ScriptSession implements TrainingSession, Runnable {
   }
 
   private ScriptEnd shutDown() {
-    return failed(
-        "was shut down while it ran the script. Resume it to go on with its files.");
+    return failed("was shut down while it ran the script. Resume it to go on with its files.");
   }
 
   @Override

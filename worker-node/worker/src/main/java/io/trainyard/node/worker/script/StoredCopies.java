@@ -18,8 +18,8 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * What the run has of the files in a workspace. It is kept there, for the worker that sends the rest
- * after this one was killed.
+ * What the run has of the files in a workspace. It is kept there, for the worker that sends the
+ * rest after this one was killed.
  *
  * @param bytes the sizes of the stored files by their names
  * @param deleted those that the script has deleted before its end
