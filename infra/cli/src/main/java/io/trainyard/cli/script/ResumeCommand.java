@@ -139,6 +139,6 @@ public final class ResumeCommand extends MultiRunCommand {
   private static String age(ScriptFile newest) {
     Instant written = Instant.ofEpochMilli(Objects.requireNonNull(newest.modifiedAt()));
     return "Its newest file, %s, was written %s."
-        .formatted(newest.name(), new TimeFormat(Clock.systemDefaultZone()).ago(written));
+        .formatted(newest.name(), new TimeFormat(Clock.systemUTC()).ago(written));
   }
 }
