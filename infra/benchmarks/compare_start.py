@@ -6,6 +6,7 @@ to the Trainyard that runs, and restarts it. A second call reuses the runs and t
 """
 
 import argparse
+import base64
 import json
 import socket
 import subprocess
@@ -37,7 +38,7 @@ def values_of(run: int, steps: int) -> NDArray[np.float32]:
 
 
 def checksums(rows: NDArray[np.uint8]) -> NDArray[np.uint8]:
-    """The masked CRC-32C of each row. TensorBoard's own writer would need an hour for all."""
+    """The masked CRC-32C of each row. TensorBoard's own writer is too slow for so many."""
     table, crc = np.array(CRC_TABLE, np.uint32), np.full(len(rows), 0xFFFFFFFF, np.uint32)
     for column in np.ascontiguousarray(rows.T):
         crc = table[crc.astype(np.uint8) ^ column] ^ (crc >> 8)
@@ -104,8 +105,13 @@ def tagged(api: httpx.Client, tag: str) -> dict[str, str]:
 
 
 def chart(api: httpx.Client, runs: list[str], name: str, **more: int) -> list[Any]:
-    answer = api.get("series", params={"run": runs, "name": name, **more}).raise_for_status()
-    return list(json.loads(answer.content)["runs"])
+    """Asks for packed numbers, as the window does."""
+    answer = api.get("series", params={"run": runs, "name": name, "packed": True, **more})
+    curves = list(answer.raise_for_status().json()["runs"])
+    for curve in curves:
+        for column in ("x", "values", "means"):
+            curve[column] = np.frombuffer(base64.b64decode(curve[column]), ">f8").tolist()
+    return curves
 
 
 def timed[T](what: str, work: Callable[[], T]) -> T:

@@ -20,7 +20,7 @@ public final class SeriesClient {
   }
 
   public SeriesPage read(SeriesQuery query) {
-    return calls.json(call(query), SeriesPage.class);
+    return calls.json(call(query).query("packed", true), SeriesPage.class);
   }
 
   /** Saves every value in the range. The target is created or replaced only if all arrive. */

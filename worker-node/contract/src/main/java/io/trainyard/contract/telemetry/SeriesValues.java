@@ -1,5 +1,8 @@
 package io.trainyard.contract.telemetry;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+
 /**
  * One run's curve in the range that was asked for, with one neighbour beyond each end. For the step
  * and the time, x ascends and the last of repeats wins; for a metric, the order is the logged one.
@@ -12,9 +15,15 @@ package io.trainyard.contract.telemetry;
 @SuppressWarnings("ArrayRecordComponent") // never compared; boxed values would be slow
 public record SeriesValues(
     String runId,
-    double[] x,
-    double[] values,
-    double[] means,
+    @JsonSerialize(using = PackedNumbers.Writer.class)
+        @JsonDeserialize(using = PackedNumbers.Reader.class)
+        double[] x,
+    @JsonSerialize(using = PackedNumbers.Writer.class)
+        @JsonDeserialize(using = PackedNumbers.Reader.class)
+        double[] values,
+    @JsonSerialize(using = PackedNumbers.Writer.class)
+        @JsonDeserialize(using = PackedNumbers.Reader.class)
+        double[] means,
     double minX,
     double maxX,
     long count,

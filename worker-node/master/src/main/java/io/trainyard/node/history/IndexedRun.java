@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,11 @@ import org.slf4j.LoggerFactory;
 public final class IndexedRun {
   private static final Logger LOG = LoggerFactory.getLogger(IndexedRun.class);
   private static final Duration WRITE_INTERVAL = Duration.ofMinutes(1);
+
+  /** When all runs together have more values in memory, each writes those that are worth it. */
+  private static final int MAX_UNWRITTEN_OF_ALL = 500_000;
+
+  private static final int WORTH_WRITING = 10_000;
 
   /**
    * What the indexes of all runs share.
@@ -43,19 +49,26 @@ public final class IndexedRun {
 
   private final Sources sources;
   private final String runId;
+  private final LongSupplier unwrittenOfAll;
   private final AtomicLong changes = new AtomicLong();
   private volatile Seen seen = new Seen(-1, Counting.EVERYTHING, Map.of());
   private volatile @Nullable Instant unwrittenSince;
+  private volatile int unwritten;
   private @Nullable SeriesIndex index;
 
-  IndexedRun(Sources sources, String runId) {
+  IndexedRun(Sources sources, String runId, LongSupplier unwrittenOfAll) {
     this.sources = sources;
     this.runId = runId;
+    this.unwrittenOfAll = unwrittenOfAll;
   }
 
-  /** Never blocks, as do the next three methods. */
+  /** Never blocks, as do the next four methods. */
   Map<String, MetricRange> ranges() {
     return seen.ranges();
+  }
+
+  int unwritten() {
+    return unwritten;
   }
 
   void onMetricsStored() {
@@ -125,12 +138,16 @@ public final class IndexedRun {
     index = null;
     try {
       catchUp(current, counting);
+      if (current.unwrittenCount() > WORTH_WRITING && unwrittenOfAll.getAsLong() > MAX_UNWRITTEN_OF_ALL) {
+        current.write();
+      }
       seen = new Seen(known, counting, current.ranges());
       if (!current.isWritten() && unwrittenSince == null) {
         unwrittenSince = sources.clock().instant();
       }
       T result = action.apply(current);
       unwrittenSince = current.isWritten() ? null : unwrittenSince;
+      unwritten = current.unwrittenCount();
       index = current;
       return result;
     } finally {

@@ -21,13 +21,10 @@ final class SeriesCurve {
    */
   record Segment(int attempt, long logged, long shift, boolean ascending, SeriesExtent visible) {
     List<SeriesPoint> shown(List<SeriesPoint> points) {
-      List<SeriesPoint> shown = new ArrayList<>(points.size());
-      for (SeriesPoint point : points) {
-        if (point.step() <= visible.bounds().maxStep()) {
-          shown.add(point.placed(point.at() + shift, (double) point.step()));
-        }
-      }
-      return shown;
+      long last = visible.bounds().maxStep();
+      return visible.range().count() == logged
+          ? points
+          : points.stream().filter(point -> point.step() <= last).toList();
     }
   }
 
@@ -61,7 +58,7 @@ final class SeriesCurve {
   List<SeriesPoint> outline() {
     List<SeriesPoint> points = new ArrayList<>();
     for (int i = 0; i < segments.size(); i++) {
-      points.addAll(segments.get(i).shown(stored.get(i).outline()));
+      points.addAll(segments.get(i).shown(stored.get(i).outline(segments.get(i).shift())));
     }
     return points;
   }
@@ -77,11 +74,13 @@ final class SeriesCurve {
 
   private static void addParts(Segment segment, StoredSegment rows, List<Part> parts) {
     List<Bounds> all = rows.parts();
+    long last = segment.visible().bounds().maxStep();
     for (int i = 0; i < all.size(); i++) {
       int number = i;
-      if (all.get(i).minStep() <= segment.visible().bounds().maxStep()) {
-        parts.add(
-            new Part(all.get(i).shifted(segment.shift()), () -> segment.shown(rows.part(number))));
+      Bounds part = all.get(i).shifted(segment.shift());
+      if (part.minStep() <= last) {
+        Bounds shown = new Bounds(part.minStep(), Math.min(last, part.maxStep()), part.minAt(), part.maxAt());
+        parts.add(new Part(shown, () -> segment.shown(rows.part(number, segment.shift()))));
       }
     }
   }

@@ -188,7 +188,7 @@ final class SeriesIndex {
   private Optional<SeriesExtent> extentBefore(long step, String name, Segment segment) {
     StoredSegment rows = rows(name, segment);
     return IntStream.range(0, rows.parts().size())
-        .mapToObj(part -> rows.part(part).stream().filter(point -> point.step() < step).toList())
+        .mapToObj(part -> rows.part(part, 0).stream().filter(point -> point.step() < step).toList())
         .filter(points -> !points.isEmpty())
         .map(SeriesExtent::of)
         .reduce(SeriesExtent::and);
@@ -212,6 +212,10 @@ final class SeriesIndex {
     head.curves()
         .forEach((name, segments) -> ranges.put(name, SeriesCurve.extent(segments).range()));
     return Collections.unmodifiableMap(ranges);
+  }
+
+  int unwrittenCount() {
+    return unwrittenCount;
   }
 
   boolean isWritten() {

@@ -19,12 +19,20 @@ record SeriesPoint(long step, long at, double x, double value, double mean, long
     return new SeriesPoint(step, at, step, value, value, 1);
   }
 
-  SeriesPoint placed(long time, double place) {
-    return new SeriesPoint(step, time, place, value, mean, weight);
+  SeriesPoint placed(double place) {
+    return new SeriesPoint(step, at, place, value, mean, weight);
+  }
+
+  SeriesPoint shifted(long millis) {
+    return new SeriesPoint(step, at + millis, (double) step, value, mean, weight);
   }
 
   static long weight(List<SeriesPoint> points) {
-    return points.stream().mapToLong(SeriesPoint::weight).sum();
+    long sum = 0;
+    for (SeriesPoint point : points) {
+      sum += point.weight;
+    }
+    return sum;
   }
 
   /** Keeps at most so many points: the first, the last, and the extremes of equal groups. */

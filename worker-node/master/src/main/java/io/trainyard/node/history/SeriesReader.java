@@ -6,6 +6,7 @@ import io.trainyard.node.history.SeriesCurve.Part;
 import io.trainyard.node.history.SeriesExtent.Bounds;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param axis the curve that gives x; null for the step or the time
  */
 record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve axis) {
-  private static final int PARTS_AT_ONCE = 32;
-  private static final int MAX_HELD_POINTS = 200_000;
+  private static final int PARTS_AT_ONCE = 8;
+  private static final int MAX_HELD_POINTS = 100_000;
+  private static final Comparator<SeriesPoint> BY_X = Comparator.comparingDouble(SeriesPoint::x);
 
   /** Returns empty if the run lacks one of the metrics. */
   static Optional<SeriesReader> of(SeriesIndex index, SeriesQuery query) {
@@ -41,78 +43,85 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
   Optional<SeriesValues> read(String runId) {
     Bounds all = curve.extent().bounds();
     // Only all values show which of the repeats of a step is the last.
-    if (axis == null && (isTime() || curve.isAscending())) {
+    if (isTime() || isSorted()) {
       List<SeriesPoint> outline = inRange(placed(curve.outline()));
-      if (outline.size() >= query.points() / 2
-          && SeriesPoint.weight(outline) > 2L * query.points()) {
-        return Optional.of(values(runId, outline, lowest(all), highest(all), false));
+      if (outline.size() >= query.points() / 2 && SeriesPoint.weight(outline) > 2L * query.points()) {
+        return Optional.of(values(runId, outline, lowest(all), highest(all)));
       }
     }
     List<SeriesPoint> held = new ArrayList<>();
     DoubleSummaryStatistics xs = new DoubleSummaryStatistics();
-    boolean exact = true;
-    for (List<SeriesPoint> points : (Iterable<List<SeriesPoint>>) logged()::iterator) {
+    for (List<SeriesPoint> points : (Iterable<List<SeriesPoint>>) (isSorted() ? reduced() : logged())::iterator) {
       if (held.size() > MAX_HELD_POINTS) {
-        List<SeriesPoint> wanted = inRange(held);
-        held = new ArrayList<>(SeriesPoint.thin(wanted, MAX_HELD_POINTS / 2));
-        exact &= held.size() == wanted.size();
+        held = new ArrayList<>(SeriesPoint.thin(inRange(held), MAX_HELD_POINTS / 2));
       }
       held.addAll(points);
       points.forEach(point -> xs.accept(point.x()));
     }
     double minX = axis == null ? lowest(all) : xs.getMin();
     double maxX = axis == null ? highest(all) : xs.getMax();
-    return held.isEmpty()
-        ? Optional.empty()
-        : Optional.of(values(runId, inRange(held), minX, maxX, exact));
+    return held.isEmpty() ? Optional.empty() : Optional.of(values(runId, inRange(held), minX, maxX));
   }
 
-  private SeriesValues values(
-      String runId, List<SeriesPoint> points, double minX, double maxX, boolean exact) {
+  private SeriesValues values(String runId, List<SeriesPoint> points, double minX, double maxX) {
     List<SeriesPoint> kept = SeriesPoint.thin(points, query.points());
-    return new SeriesValues(
-        runId,
-        kept.stream().mapToDouble(SeriesPoint::x).toArray(),
-        kept.stream().mapToDouble(SeriesPoint::value).toArray(),
-        kept.stream().mapToDouble(SeriesPoint::mean).toArray(),
-        minX,
-        maxX,
-        curve.extent().range().count(),
-        exact && kept.size() == points.size());
+    double[] x = new double[kept.size()];
+    double[] values = new double[kept.size()];
+    double[] means = new double[kept.size()];
+    boolean exact = true;
+    for (int i = 0; i < x.length; i++) {
+      SeriesPoint point = kept.get(i);
+      x[i] = point.x();
+      values[i] = point.value();
+      means[i] = point.mean();
+      exact &= point.weight() == 1;
+    }
+    return new SeriesValues(runId, x, values, means, minX, maxX, curve.extent().range().count(), exact);
   }
 
   /** The values in the range and some around it, in the logged order. Reads while it is used. */
   Stream<List<SeriesPoint>> logged() {
-    List<Part> parts =
-        axis == null
-            ? around(curve.parts(), query.least(), query.most(), this::lowest, this::highest)
-            : curve.parts();
-    return parts.stream()
+    return wantedParts().stream()
         .gather(Gatherers.windowFixed(PARTS_AT_ONCE))
         .map(some -> placed(some.stream().flatMap(part -> part.points().get().stream()).toList()));
   }
 
-  /** The parts that overlap a range, and the nearest one on each side, which has the neighbour. */
+  /** The usual curve is sorted, so each part can be cut and thinned at once, which is much faster. */
+  private Stream<List<SeriesPoint>> reduced() {
+    List<Part> parts = wantedParts();
+    int share = Math.max(SeriesQuery.MIN_POINTS, 4 * query.points() / Math.max(1, parts.size() - 2));
+    return parts.stream().map(part -> {
+      List<SeriesPoint> points = part.points().get();
+      int from = Math.max(0, countBelow(query.least(), points) - 1);
+      int to = Math.min(points.size(), countBelow(Math.nextUp(query.most()), points) + 1);
+      return SeriesPoint.thin(points.subList(from, to), share);
+    });
+  }
+
+  private static int countBelow(double x, List<SeriesPoint> sorted) {
+    SeriesPoint key = SeriesPoint.logged(0, 0, 0).placed(x);
+    int found = Collections.binarySearch(sorted, key, BY_X);
+    return found < 0 ? -found - 1 : found;
+  }
+
+  private List<Part> wantedParts() {
+    List<Part> all = curve.parts();
+    return axis == null ? around(all, query.least(), query.most(), isSorted(), this::lowest, this::highest) : all;
+  }
+
+  /** The parts that overlap a range, and those with the nearest value on each side of it. */
   private static List<Part> around(
-      List<Part> parts,
-      double from,
-      double to,
-      ToDoubleFunction<Bounds> lowest,
-      ToDoubleFunction<Bounds> highest) {
-    double below =
-        parts.stream()
-            .map(Part::bounds)
-            .mapToDouble(highest)
-            .filter(x -> x < from)
-            .max()
-            .orElse(from);
-    double above =
-        parts.stream().map(Part::bounds).mapToDouble(lowest).filter(x -> x > to).min().orElse(to);
+      List<Part> parts, double from, double to, boolean sorted, ToDoubleFunction<Bounds> lowest, ToDoubleFunction<Bounds> highest) {
+    List<Bounds> all = parts.stream().map(Part::bounds).toList();
+    double below = all.stream().mapToDouble(sorted ? lowest : highest).filter(x -> x < from).max().orElse(from);
+    double above = all.stream().mapToDouble(sorted ? highest : lowest).filter(x -> x > to).min().orElse(to);
     return parts.stream()
-        .filter(part ->
-            highest.applyAsDouble(part.bounds()) >= below
-                && lowest.applyAsDouble(part.bounds()) <= above)
+        .filter(part -> highest.applyAsDouble(part.bounds()) >= below && lowest.applyAsDouble(part.bounds()) <= above)
         .toList();
+  }
+
+  private boolean isSorted() {
+    return query.x().equals(SeriesQuery.STEP) && curve.isAscending();
   }
 
   private boolean isTime() {
@@ -132,7 +141,7 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
       return joined(points, axis);
     }
     return isTime()
-        ? points.stream().map(point -> point.placed(point.at(), point.at() / 1000.0)).toList()
+        ? points.stream().map(point -> point.placed(point.at() / 1000.0)).toList()
         : points;
   }
 
@@ -143,7 +152,7 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
     double first = (double) steps[0];
     double last = (double) steps[steps.length - 1];
     for (Part part :
-        around(axis.parts(), first, last, b -> (double) b.minStep(), b -> (double) b.maxStep())) {
+        around(axis.parts(), first, last, axis.isAscending(), b -> (double) b.minStep(), b -> (double) b.maxStep())) {
       for (SeriesPoint point : part.points().get()) {
         int place = placeOf(point.step(), steps);
         SeriesPoint known = nearest[place];
@@ -157,7 +166,7 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
     for (SeriesPoint point : points) {
       SeriesPoint x = nearest[placeOf(point.step(), steps)];
       if (x != null && Double.isFinite(x.value())) {
-        joined.add(point.placed(point.at(), x.value()));
+        joined.add(point.placed(x.value()));
       }
     }
     return joined;
@@ -171,7 +180,7 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
 
   /** Keeps the ends of each line that touches the range; if none does, the nearest point. */
   private List<SeriesPoint> inRange(List<SeriesPoint> logged) {
-    List<SeriesPoint> points = axis == null ? sortedWithoutRepeats(logged) : logged;
+    List<SeriesPoint> points = axis != null || isSorted() ? logged : sortedWithoutRepeats(logged);
     List<SeriesPoint> kept = new ArrayList<>();
     for (int i = 0; i < points.size(); i++) {
       double before = points.get(Math.max(0, i - 1)).x();
@@ -194,7 +203,7 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
 
   private static List<SeriesPoint> sortedWithoutRepeats(List<SeriesPoint> logged) {
     List<SeriesPoint> sorted = new ArrayList<>(logged);
-    sorted.sort(Comparator.comparingDouble(SeriesPoint::x));
+    sorted.sort(BY_X);
     List<SeriesPoint> kept = new ArrayList<>(sorted.size());
     for (int i = 0; i < sorted.size(); i++) {
       if (i + 1 == sorted.size() || sorted.get(i).x() < sorted.get(i + 1).x()) {

@@ -94,7 +94,11 @@ public final class SeriesService implements Series {
   }
 
   private IndexedRun of(Run run) {
-    return indexed.computeIfAbsent(run.id(), id -> new IndexedRun(sources, id));
+    return indexed.computeIfAbsent(run.id(), id -> new IndexedRun(sources, id, this::unwritten));
+  }
+
+  private long unwritten() {
+    return indexed.values().stream().mapToLong(IndexedRun::unwritten).sum();
   }
 
   @Override

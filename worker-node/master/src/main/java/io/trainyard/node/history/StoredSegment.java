@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,11 +74,9 @@ final class StoredSegment {
     }
   }
 
-  /** A thinned curve of all values. */
-  List<SeriesPoint> outline() {
-    List<SeriesPoint> all = new ArrayList<>(outline);
-    all.addAll(tail);
-    return all;
+  /** A thinned curve of all values, with so many milliseconds added to their times. */
+  List<SeriesPoint> outline(long shift) {
+    return Stream.concat(outline.stream(), tail.stream()).map(point -> point.shifted(shift)).toList();
   }
 
   /** The bounds of each part. The values in memory are the last part. */
@@ -89,11 +88,10 @@ final class StoredSegment {
     return all;
   }
 
-  List<SeriesPoint> part(int number) {
-    return number == parts.size() ? tail : readPart(number);
-  }
-
-  private List<SeriesPoint> readPart(int number) {
+  List<SeriesPoint> part(int number, long shift) {
+    if (number == parts.size()) {
+      return tail.stream().map(point -> point.shifted(shift)).toList();
+    }
     SeriesTable.Key part = keyOf(number);
     long[][] columns =
         unpack(table.read(part).orElseThrow(() -> new DamagedException(part, null)), 3);
@@ -104,7 +102,7 @@ final class StoredSegment {
     List<SeriesPoint> points = new ArrayList<>(size);
     for (int i = 0; i < size; i++) {
       points.add(
-          SeriesPoint.logged(columns[0][i], columns[1][i], Double.longBitsToDouble(columns[2][i])));
+          SeriesPoint.logged(columns[0][i], columns[1][i] + shift, Double.longBitsToDouble(columns[2][i])));
     }
     return points;
   }
@@ -117,7 +115,7 @@ final class StoredSegment {
       return;
     }
     int full = (int) (stored / PART_SIZE);
-    List<SeriesPoint> rest = new ArrayList<>(full < parts.size() ? readPart(full) : List.of());
+    List<SeriesPoint> rest = new ArrayList<>(full < parts.size() ? part(full, 0) : List.of());
     rest.addAll(tail);
     List<Bounds> all = new ArrayList<>(parts.subList(0, full));
     for (int from = 0; from < rest.size(); from += PART_SIZE) {
@@ -125,7 +123,7 @@ final class StoredSegment {
       table.write(keyOf(all.size()), pack(part));
       all.add(SeriesExtent.of(part).bounds());
     }
-    List<SeriesPoint> thinned = SeriesPoint.thin(outline(), OUTLINE_SIZE);
+    List<SeriesPoint> thinned = SeriesPoint.thin(outline(0), OUTLINE_SIZE);
     long[] means = column(thinned, point -> Double.doubleToRawLongBits(point.mean()));
     long[] bounds =
         all.stream()

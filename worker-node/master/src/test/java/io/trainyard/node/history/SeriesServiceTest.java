@@ -103,6 +103,18 @@ class SeriesServiceTest {
   }
 
   @Test
+  void aWideZoomKeepsItsSpikesAndFillsTheChart() {
+    history.log(1, points("loss", 0, 99_999, step -> step == 30_000 ? -1 : (double) (step % 7)));
+
+    SeriesValues curve = read("step", 30_000.0, 60_000.0);
+
+    assertThat(curve.x()).hasSizeBetween(450, 1_000).isSorted().startsWith(29_999).endsWith(60_001);
+    assertThat(curve.values()).contains(-1);
+    assertThat(curve.means()[200]).isCloseTo(3, within(0.1));
+    assertThat(curve.exact()).isFalse();
+  }
+
+  @Test
   void aLaterAttemptHidesTheStepsThatItRepeatsOfItsOwnNames() {
     history.log(1, points("loss", 1, 100, step -> step == 80 ? -1 : 5));
     history.log(1, points("accuracy", 1, 100, _ -> 1));

@@ -1,13 +1,19 @@
 package io.trainyard.node.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.telemetry.SeriesPage;
 import io.trainyard.contract.telemetry.SeriesQuery;
+import io.trainyard.contract.telemetry.SeriesValues;
 import java.net.http.HttpResponse;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SeriesRouteTest extends MasterRoutesFixture {
   private static final String PATH = "/api/v1/series?";
@@ -21,6 +27,20 @@ class SeriesRouteTest extends MasterRoutesFixture {
     assertThat(node.receivedRequests())
         .contains(
             new SeriesQuery(List.of("a", "b"), "val/f1", "metric:a b", -0.001, 2.0, 50).toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void allNumbersArriveUnchanged(boolean packed) throws Exception {
+    double[] numbers = {0.1, Double.NaN, Double.NEGATIVE_INFINITY, Double.MIN_VALUE};
+    node.fakeBackend.otherAnswer =
+        () -> new SeriesPage(List.of(new SeriesValues("a", numbers, numbers, numbers, 0, 1, 4, true)));
+
+    String json = node.get(PATH + "run=a&name=loss&packed=" + packed).body();
+
+    assertThat(json).contains(packed ? "\"values\":\"" : "\"values\":[0.1,");
+    SeriesValues read = Json.read(json.getBytes(UTF_8), SeriesPage.class).runs().getFirst();
+    assertThat(Arrays.toString(read.values())).isEqualTo(Arrays.toString(numbers));
   }
 
   @Test

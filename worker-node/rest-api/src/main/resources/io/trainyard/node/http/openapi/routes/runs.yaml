@@ -273,6 +273,11 @@ routes:
       - name: points
         description: The most points of each run.
         schema: {type: integer, minimum: 10, maximum: 10000, default: 1000}
+      - name: packed
+        description: >-
+          Whether `x`, `values` and `means` are strings: big-endian numbers of 64 bits in base64,
+          which are faster to write and to read.
+        schema: {type: boolean, default: false}
     response:
       csv: true
     errors: [RUN_NOT_FOUND, CASSANDRA_UNAVAILABLE]
