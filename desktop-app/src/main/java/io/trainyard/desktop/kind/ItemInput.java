@@ -2,11 +2,15 @@ package io.trainyard.desktop.kind;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import javafx.scene.Node;
 
 /** The card in which the user gives an item to a model. */
 public interface ItemInput {
   Node node();
+
+  /** Shows a row of the dataset, by the names of its columns, instead of an invented one. */
+  default void startWith(Map<String, String> row) {}
 
   /** Keeps the item for another model that takes {@linkplain ModelItems#sameAs the same}. */
   default void keepFor(ModelItems items) {}

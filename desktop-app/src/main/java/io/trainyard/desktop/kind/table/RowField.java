@@ -31,6 +31,7 @@ final class RowField {
 
   private final String name;
   private final String example;
+  private String start;
   private final String empty;
   private final Control control;
   private final Label note = LabelFactory.optional("field-hint");
@@ -38,9 +39,10 @@ final class RowField {
   RowField(InputColumn input, Translations texts, Runnable onChange) {
     this.name = input.name();
     this.example = input.example();
+    this.start = example;
     this.empty = texts.get("models.row.empty");
     List<String> words = words(input);
-    this.control = words.isEmpty() ? textField(onChange) : choice(words, onChange);
+    this.control = words.isEmpty() ? textField(onChange) : newChoice(words, onChange);
     control.setAccessibleText(input.name());
     control.setMaxWidth(Double.MAX_VALUE);
     showExample();
@@ -50,6 +52,7 @@ final class RowField {
   RowField(TextColumn column, Runnable onChange) {
     this.name = column.name();
     this.example = column.example();
+    this.start = example;
     this.empty = "";
     TextArea box = new TextArea(example);
     box.setWrapText(true);
@@ -64,7 +67,7 @@ final class RowField {
 
   /** Selects the example, so that typing replaces it. */
   private void selectExample(TextArea box) {
-    if (box.isFocused() && box.getText().equals(example)) {
+    if (box.isFocused() && box.getText().equals(start)) {
       box.selectAll();
     }
   }
@@ -89,7 +92,7 @@ final class RowField {
     return field;
   }
 
-  private ComboBox<String> choice(List<String> words, Runnable onChange) {
+  private ComboBox<String> newChoice(List<String> words, Runnable onChange) {
     ComboBox<String> choice = new PrefixSelectionComboBox<>();
     List<String> all = new ArrayList<>(words);
     all.add(empty);
@@ -118,7 +121,21 @@ final class RowField {
   }
 
   void showExample() {
-    show(example);
+    show(start);
+  }
+
+  /** Makes a cell of the dataset the example, even if it is a word that the model does not know. */
+  void startWith(String cell) {
+    start = cell.strip();
+    if (control instanceof ComboBox<?> && !start.isEmpty() && !choice().getItems().contains(start)) {
+      choice().getItems().addFirst(start);
+    }
+    showExample();
+  }
+
+  @SuppressWarnings("unchecked") // Only words are chosen.
+  private ComboBox<String> choice() {
+    return (ComboBox<String>) control;
   }
 
   void clear() {
@@ -128,10 +145,8 @@ final class RowField {
   void show(String value) {
     if (control instanceof TextInputControl field) {
       field.setText(value);
-    } else if (control instanceof ComboBox<?> choice) {
-      @SuppressWarnings("unchecked") // choice() creates it.
-      ComboBox<String> words = (ComboBox<String>) choice;
-      words.setValue(words.getItems().contains(value) ? value : empty);
+    } else {
+      choice().setValue(choice().getItems().contains(value) ? value : empty);
     }
   }
 
@@ -140,7 +155,7 @@ final class RowField {
     String value =
         control instanceof TextInputControl field
             ? field.getText().strip()
-            : String.valueOf(((ComboBox<?>) control).getValue());
+            : String.valueOf(choice().getValue());
     return value.isEmpty() || value.equals(empty) ? null : value;
   }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.animation.PauseTransition;
 import javafx.event.ActionEvent;
@@ -31,8 +32,8 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A form with the input columns of a model, filled with a row of its training data. It predicts
- * again shortly after each change, and at once on Enter.
+ * A form with the input columns of a model, filled with a row of its training data, or without that
+ * with invented values. It predicts again shortly after each change, and at once on Enter.
  */
 final class RowForm implements ItemInput {
   private static final Duration TYPING_PAUSE = Duration.millis(250);
@@ -45,6 +46,7 @@ final class RowForm implements ItemInput {
   private final PauseTransition pause = new PauseTransition(TYPING_PAUSE);
   private final TitledCard card;
   private @Nullable TablePreparation shown;
+  private Map<String, String> stored = Map.of();
 
   /** {@code onChange} receives the cells by column name. */
   RowForm(Translations texts, Consumer<Map<String, @Nullable Object>> onChange, Node openFile) {
@@ -90,6 +92,14 @@ final class RowForm implements ItemInput {
     ask();
   }
 
+  @Override
+  public void startWith(Map<String, String> row) {
+    if (shown != null && fields.stream().map(RowField::name).allMatch(row::containsKey)) {
+      stored = row;
+      show(shown);
+    }
+  }
+
   /** Shows the same columns as another model knows them, which may have other words. */
   @Override
   public void keepFor(ModelItems items) {
@@ -114,7 +124,8 @@ final class RowForm implements ItemInput {
   private void build(TablePreparation table) {
     shown = table;
     grid.getChildren().clear();
-    card.setTitle(texts.get(table.inputs().isEmpty() ? "models.text" : "models.row"));
+    String title = stored.isEmpty() ? "models.row.invented" : "models.row";
+    card.setTitle(texts.get(table.inputs().isEmpty() ? "models.text" : title));
     fields.clear();
     table.texts().forEach(this::addText);
     for (InputColumn input : table.inputs()) {
@@ -126,6 +137,7 @@ final class RowForm implements ItemInput {
       grid.addRow(grid.getRowCount(), name, field.withNote());
       fields.add(field);
     }
+    fields.forEach(field -> Optional.ofNullable(stored.get(field.name())).ifPresent(field::startWith));
   }
 
   /** Sentences get the whole width, below their name. */

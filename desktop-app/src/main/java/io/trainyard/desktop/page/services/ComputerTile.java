@@ -3,6 +3,9 @@ package io.trainyard.desktop.page.services;
 import io.trainyard.contract.cluster.ComputerView;
 import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
@@ -10,8 +13,10 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.sharing.ComputerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -38,6 +45,7 @@ final class ComputerTile extends VBox {
   private static final double WIDTH = 300;
   private static final double COMPACT_WIDTH = 270;
   private static final int MAX_CHOICES = 16;
+  private static final Set<DisplayedState> ACTIVE = Set.of(DisplayedState.STARTING, DisplayedState.RUNNING);
 
   private final Translations texts;
   private final ComputerActions actions;
@@ -92,24 +100,12 @@ final class ComputerTile extends VBox {
 
   /** Only its own user can limit or pause a computer. A compact tile, one of many, has no past. */
   void show(ComputerView computer, boolean own, boolean compact, ClusterSnapshot snapshot) {
-    boolean lost = computer.state().equals("LOST");
-    String run =
-        Optional.ofNullable(computer.runId()).flatMap(snapshot::run).map(RunTexts::name).orElse("");
     role.setText(
         own ? texts.get("computers.own") : computer.hasMaster() ? texts.get("computers.host") : "");
-    state.show(
-        lost ? StatusTone.DANGER : StatusTone.SUCCESS,
-        texts.find("computers.state." + computer.state()).orElse(computer.state()));
-    activity.setText(
-        texts
-            .find(
-                "computers.does."
-                    + Objects.requireNonNullElse(computer.idleReason(), computer.state()),
-                run)
-            .orElse(""));
+    showWork(computer, snapshot);
     Nodes.fixWidth(this, compact ? COMPACT_WIDTH : WIDTH);
     facts.setText(facts(computer));
-    showOffer(Objects.requireNonNullElse(computer.scripts(), ScriptOffer.NONE));
+    showOffer(Objects.requireNonNullElse(computer.scripts(), ScriptOffer.NONE), snapshot.me().name());
     contribution.setText(
         compact || computer.helpedRuns() == 0
             ? ""
@@ -122,6 +118,31 @@ final class ComputerTile extends VBox {
     Nodes.setShown(remove, !own && !computer.hasMaster() && actions.hosts());
     Nodes.setShown(buttons, buttons.getChildren().stream().anyMatch(Node::isVisible));
     showCores(computer);
+  }
+
+  private void showWork(ComputerView computer, ClusterSnapshot snapshot) {
+    boolean lost = computer.state().equals("LOST");
+    List<RunView> running = lost ? List.of() : snapshot.runs().stream().filter(run -> isScriptOn(computer, run)).toList();
+    Optional<RunView> run = Optional.ofNullable(computer.runId()).flatMap(snapshot::run);
+    boolean onlyScripts = !running.isEmpty() && run.flatMap(RunView::asTraining).isEmpty();
+    String shown = onlyScripts ? "SCRIPT" : computer.state();
+    state.show(lost ? StatusTone.DANGER : StatusTone.SUCCESS, texts.find("computers.state." + shown).orElse(shown));
+    String reason = Objects.requireNonNullElse(computer.idleReason(), shown);
+    activity.setText(
+        onlyScripts
+            ? texts.get("computers.does.SCRIPT", RunTexts.name(running.getFirst()), running.size() - 1)
+            : texts.find("computers.does." + reason, run.map(RunTexts::name).orElse("")).orElse(""));
+  }
+
+  /** A script that its user has started has no worker, and knows only the name of its computer. */
+  private static boolean isScriptOn(ComputerView computer, RunView run) {
+    ScriptView script = run.script();
+    if (script == null || !ACTIVE.contains(DisplayedState.of(run))) {
+      return false;
+    }
+    return script.spec().job() == null
+        ? Stream.ofNullable(script.spec().computer()).map(ComputerName::of).anyMatch(computer.name()::equals)
+        : computer.workers().stream().anyMatch(worker -> worker.equals(run.worker()));
   }
 
   private String facts(ComputerView computer) {
@@ -142,7 +163,7 @@ final class ComputerTile extends VBox {
     return String.join(" · ", all);
   }
 
-  private void showOffer(ScriptOffer offer) {
+  private void showOffer(ScriptOffer offer, String me) {
     Map<String, Long> equal =
         offer.gpus().stream()
             .collect(Collectors.groupingBy(this::name, LinkedHashMap::new, Collectors.counting()));
@@ -150,10 +171,19 @@ final class ComputerTile extends VBox {
         equal.entrySet().stream()
             .map(gpu -> texts.get("computers.gpus", gpu.getValue(), gpu.getKey()))
             .collect(Collectors.joining("\n")));
-    scripts.setText(
-        offer.people().isEmpty()
-            ? texts.get("computers.scripts.off")
-            : texts.get("computers.scripts.for", Words.safe(String.join(", ", offer.people()))));
+    scripts.setText(whoseScripts(offer.people(), me));
+  }
+
+  private String whoseScripts(List<String> people, String me) {
+    String others =
+        people.stream()
+            .filter(person -> !person.equals(me))
+            .map(person -> person.equals(Person.HOST) ? texts.get("computers.scripts.host") : Words.safe(person))
+            .collect(Collectors.joining(", "));
+    if (people.contains(me)) {
+      return others.isEmpty() ? texts.get("computers.scripts.yours") : texts.get("computers.scripts.yoursAnd", others);
+    }
+    return others.isEmpty() ? texts.get("computers.scripts.off") : texts.get("computers.scripts.for", others);
   }
 
   private String name(ScriptOffer.Gpu gpu) {

@@ -3,7 +3,10 @@ package io.trainyard.desktop.shared.model;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
@@ -15,7 +18,7 @@ import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
-import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
@@ -23,7 +26,9 @@ import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.kind.forecast.ForecastItems;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The model calls of the cluster, which block. Tests override them. */
@@ -98,8 +103,23 @@ public class ModelApi {
 
   ModelDetails details(String runId) {
     ModelInputs inputs = models().inputs(runId);
-    RunResult result = connection.client().runs().find(runId).result();
-    return new ModelDetails(inputs, result == null ? List.of() : classes(runId));
+    RunView run = connection.client().runs().find(runId);
+    String table = inputs.preparation() instanceof TablePreparation ? run.datasetId() : null;
+    return new ModelDetails(inputs, run.result() == null ? List.of() : classes(runId), table == null ? Map.of() : firstRow(table));
+  }
+
+  private Map<String, String> firstRow(String dataset) {
+    try {
+      return connection.client().datasets().items(dataset, "training", List.of(0L)).samples().stream()
+          .flatMap(sample -> Stream.ofNullable(sample.cells()))
+          .findFirst()
+          .orElse(Map.of());
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
+        throw e;
+      }
+      return Map.of();
+    }
   }
 
   /** Returns the accuracy of each class on the items of the verdict. */

@@ -7,6 +7,7 @@ import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.kind.ModelItems;
 import io.trainyard.desktop.kind.all.KindViews;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inputs null until they are loaded
  * @param classes empty during training
+ * @param row the first row of its table; empty for other data, and if the dataset is gone
  */
-record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
-  static final ModelDetails UNKNOWN = new ModelDetails(null, List.of());
+record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes, Map<String, String> row) {
+  static final ModelDetails UNKNOWN = new ModelDetails(null, List.of(), Map.of());
 
   ModelDetails {
     classes = List.copyOf(classes);

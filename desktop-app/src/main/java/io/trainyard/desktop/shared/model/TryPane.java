@@ -143,6 +143,7 @@ public final class TryPane extends HBox implements AutoCloseable {
         files = filesWait ? files : null;
         input.stop();
         input = now.items().newInput(context, new FileButtons(texts, this::open), tried);
+        input.startWith(now.row());
       } else {
         input.keepFor(now.items());
       }

@@ -47,6 +47,24 @@ class RowFormTest {
   }
 
   @Test
+  void startsWithARowOfTheDatasetAndReturnsToIt() throws Exception {
+    RowForm form = form();
+    Map<String, String> row = Map.of("id", "7", "sex", "female", "age", "", "fare", "9", "alone", "Yes", "port", "Cork");
+
+    List<String> shown =
+        WindowThread.get(() -> {
+          form.startWith(row);
+          form.fields().forEach(RowField::clear);
+          form.fields().forEach(RowField::showExample);
+          form.stop();
+          return form.fields().stream().map(field -> String.valueOf(field.value())).toList();
+        });
+
+    assertThat(shown).containsExactly("female", "null", "9", "Yes", "Cork");
+    assertThat(asked.getLast()).containsEntry("port", "Cork").doesNotContainKey("id");
+  }
+
+  @Test
   void asksOnceAfterSeveralChanges() throws Exception {
     RowForm form = form();
     WindowThread.get(() -> {

@@ -6,10 +6,13 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.ComputerList;
 import io.trainyard.contract.cluster.ComputerView;
 import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -31,6 +34,8 @@ class ComputersCardTest {
   private final FakeWindow window = new FakeWindow();
   private final TestMaster master = new TestMaster();
   private final FakeConnection connection = new FakeConnection(master.client());
+
+  private List<String> allowed = List.of("alice", "bob");
 
   @TempDir Path folder;
 
@@ -94,6 +99,33 @@ class ComputersCardTest {
             "Runs no queued scripts");
   }
 
+  @Test
+  void callsTheScriptsOfTheViewerTheirOwn() throws Exception {
+    allowed = List.of("host", "bob");
+
+    assertThat(labels(cardWith("IDLE", "NO_RUN"))).contains("Runs your queued scripts, and those of bob");
+  }
+
+  @Test
+  void aComputerIsNotIdleWhileItsUserRunsAScript() throws Exception {
+    connection.setRuns(script("a", RunState.RUNNING), script("b", RunState.RUNNING), script("c", RunState.SUCCEEDED));
+
+    ComputersCard card = cardWith("IDLE", "NO_RUN");
+
+    assertThat(labels(card.lookup("#computer-laptop")))
+        .doesNotContain("Idle", "Waits for a run.")
+        .anyMatch(text -> text.matches("Runs the script .+ and 1 other\\."));
+    assertThat(labels(card.lookup("#computer-desk"))).contains("Waits for a run.");
+  }
+
+  private static RunView script(String id, RunState state) {
+    return SampleScripts.run(id, state, json -> json.findParent("computer").put("computer", "Laptop.local"));
+  }
+
+  private static List<String> labels(Node node) {
+    return node.lookupAll(".label").stream().map(label -> ((Label) label).getText()).toList();
+  }
+
   private ComputersCard cardWith(String state, @Nullable String reason) throws Exception {
     master.on(
         Route.COMPUTERS.path(),
@@ -110,7 +142,7 @@ class ComputersCardTest {
     });
   }
 
-  private static ComputerView computer(String name, String state, @Nullable String reason) {
+  private ComputerView computer(String name, String state, @Nullable String reason) {
     return new ComputerView(
         name,
         name.equals("desk"),
@@ -126,7 +158,7 @@ class ComputersCardTest {
         3,
         90,
         name.equals("desk")
-            ? new ScriptOffer(List.of("alice", "bob"), List.of(gpu("a"), gpu("b")), null)
+            ? new ScriptOffer(allowed, List.of(gpu("a"), gpu("b")), null)
             : null);
   }
 

@@ -23,6 +23,7 @@ import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.scene.control.Hyperlink;
@@ -79,7 +80,7 @@ class TryDetectorTest {
           new PicturePreparation(
               PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"));
       return new ModelDetails(
-          new ModelInputs(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes), List.of());
+          new ModelInputs(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes), List.of(), Map.of());
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import javafx.event.ActionEvent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
@@ -289,7 +290,7 @@ class TryPaneTest {
 
   private static ModelDetails details(Preparation preparation) {
     return new ModelDetails(
-        new ModelInputs("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of());
+        new ModelInputs("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of(), Map.of());
   }
 
   @Test

@@ -26,7 +26,7 @@ public final class ComputerName {
     return of(host);
   }
 
-  static String of(String host) {
+  public static String of(String host) {
     String plain =
         host.toLowerCase(Locale.ROOT)
             .replaceFirst("\\..*", "")

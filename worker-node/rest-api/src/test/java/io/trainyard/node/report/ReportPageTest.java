@@ -87,7 +87,7 @@ class ReportPageTest {
     assertThat(text(page))
         .contains(
             "Expect about 98 % right",
-            " items that were held out of the training. The range is",
+            " items, each with a model that was not trained on that item. The range is",
             "contains items of the data",
             "trainyard clone ",
             "Confusion matrix of the 100 test items",
