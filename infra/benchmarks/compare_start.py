@@ -143,7 +143,9 @@ def ours(names: list[str], tag: str, steps: int) -> None:
         raise SystemExit("The zoom does not give the logged values.")
 
 
-def await_charts(board: httpx.Client, names: list[str], enough: Callable[[list[int]], bool]) -> None:
+def await_charts(
+    board: httpx.Client, names: list[str], enough: Callable[[list[int]], bool]
+) -> None:
     """Asks as TensorBoard's page does, until the last steps of each chart's runs are enough."""
     for name in CHARTS:
         request = {"requests": json.dumps([{"plugin": "scalars", "tag": name}])}

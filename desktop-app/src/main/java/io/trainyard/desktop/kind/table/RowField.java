@@ -127,7 +127,9 @@ final class RowField {
   /** Makes a cell of the dataset the example, even if it is a word that the model does not know. */
   void startWith(String cell) {
     start = cell.strip();
-    if (control instanceof ComboBox<?> && !start.isEmpty() && !choice().getItems().contains(start)) {
+    if (control instanceof ComboBox<?>
+        && !start.isEmpty()
+        && !choice().getItems().contains(start)) {
       choice().getItems().addFirst(start);
     }
     showExample();

@@ -137,7 +137,8 @@ final class RowForm implements ItemInput {
       grid.addRow(grid.getRowCount(), name, field.withNote());
       fields.add(field);
     }
-    fields.forEach(field -> Optional.ofNullable(stored.get(field.name())).ifPresent(field::startWith));
+    fields.forEach(
+        field -> Optional.ofNullable(stored.get(field.name())).ifPresent(field::startWith));
   }
 
   /** Sentences get the whole width, below their name. */

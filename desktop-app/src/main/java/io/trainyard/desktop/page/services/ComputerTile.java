@@ -45,7 +45,8 @@ final class ComputerTile extends VBox {
   private static final double WIDTH = 300;
   private static final double COMPACT_WIDTH = 270;
   private static final int MAX_CHOICES = 16;
-  private static final Set<DisplayedState> ACTIVE = Set.of(DisplayedState.STARTING, DisplayedState.RUNNING);
+  private static final Set<DisplayedState> ACTIVE =
+      Set.of(DisplayedState.STARTING, DisplayedState.RUNNING);
 
   private final Translations texts;
   private final ComputerActions actions;
@@ -105,7 +106,8 @@ final class ComputerTile extends VBox {
     showWork(computer, snapshot);
     Nodes.fixWidth(this, compact ? COMPACT_WIDTH : WIDTH);
     facts.setText(facts(computer));
-    showOffer(Objects.requireNonNullElse(computer.scripts(), ScriptOffer.NONE), snapshot.me().name());
+    showOffer(
+        Objects.requireNonNullElse(computer.scripts(), ScriptOffer.NONE), snapshot.me().name());
     contribution.setText(
         compact || computer.helpedRuns() == 0
             ? ""
@@ -122,16 +124,24 @@ final class ComputerTile extends VBox {
 
   private void showWork(ComputerView computer, ClusterSnapshot snapshot) {
     boolean lost = computer.state().equals("LOST");
-    List<RunView> running = lost ? List.of() : snapshot.runs().stream().filter(run -> isScriptOn(computer, run)).toList();
+    List<RunView> running =
+        lost
+            ? List.of()
+            : snapshot.runs().stream().filter(run -> isScriptOn(computer, run)).toList();
     Optional<RunView> run = Optional.ofNullable(computer.runId()).flatMap(snapshot::run);
     boolean onlyScripts = !running.isEmpty() && run.flatMap(RunView::asTraining).isEmpty();
     String shown = onlyScripts ? "SCRIPT" : computer.state();
-    state.show(lost ? StatusTone.DANGER : StatusTone.SUCCESS, texts.find("computers.state." + shown).orElse(shown));
+    state.show(
+        lost ? StatusTone.DANGER : StatusTone.SUCCESS,
+        texts.find("computers.state." + shown).orElse(shown));
     String reason = Objects.requireNonNullElse(computer.idleReason(), shown);
     activity.setText(
         onlyScripts
-            ? texts.get("computers.does.SCRIPT", RunTexts.name(running.getFirst()), running.size() - 1)
-            : texts.find("computers.does." + reason, run.map(RunTexts::name).orElse("")).orElse(""));
+            ? texts.get(
+                "computers.does.SCRIPT", RunTexts.name(running.getFirst()), running.size() - 1)
+            : texts
+                .find("computers.does." + reason, run.map(RunTexts::name).orElse(""))
+                .orElse(""));
   }
 
   /** A script that its user has started has no worker, and knows only the name of its computer. */
@@ -141,7 +151,9 @@ final class ComputerTile extends VBox {
       return false;
     }
     return script.spec().job() == null
-        ? Stream.ofNullable(script.spec().computer()).map(ComputerName::of).anyMatch(computer.name()::equals)
+        ? Stream.ofNullable(script.spec().computer())
+            .map(ComputerName::of)
+            .anyMatch(computer.name()::equals)
         : computer.workers().stream().anyMatch(worker -> worker.equals(run.worker()));
   }
 
@@ -178,12 +190,19 @@ final class ComputerTile extends VBox {
     String others =
         people.stream()
             .filter(person -> !person.equals(me))
-            .map(person -> person.equals(Person.HOST) ? texts.get("computers.scripts.host") : Words.safe(person))
+            .map(person ->
+                person.equals(Person.HOST)
+                    ? texts.get("computers.scripts.host")
+                    : Words.safe(person))
             .collect(Collectors.joining(", "));
     if (people.contains(me)) {
-      return others.isEmpty() ? texts.get("computers.scripts.yours") : texts.get("computers.scripts.yoursAnd", others);
+      return others.isEmpty()
+          ? texts.get("computers.scripts.yours")
+          : texts.get("computers.scripts.yoursAnd", others);
     }
-    return others.isEmpty() ? texts.get("computers.scripts.off") : texts.get("computers.scripts.for", others);
+    return others.isEmpty()
+        ? texts.get("computers.scripts.off")
+        : texts.get("computers.scripts.for", others);
   }
 
   private String name(ScriptOffer.Gpu gpu) {

@@ -105,12 +105,20 @@ public class ModelApi {
     ModelInputs inputs = models().inputs(runId);
     RunView run = connection.client().runs().find(runId);
     String table = inputs.preparation() instanceof TablePreparation ? run.datasetId() : null;
-    return new ModelDetails(inputs, run.result() == null ? List.of() : classes(runId), table == null ? Map.of() : firstRow(table));
+    return new ModelDetails(
+        inputs,
+        run.result() == null ? List.of() : classes(runId),
+        table == null ? Map.of() : firstRow(table));
   }
 
   private Map<String, String> firstRow(String dataset) {
     try {
-      return connection.client().datasets().items(dataset, "training", List.of(0L)).samples().stream()
+      return connection
+          .client()
+          .datasets()
+          .items(dataset, "training", List.of(0L))
+          .samples()
+          .stream()
           .flatMap(sample -> Stream.ofNullable(sample.cells()))
           .findFirst()
           .orElse(Map.of());

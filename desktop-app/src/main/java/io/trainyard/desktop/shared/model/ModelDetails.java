@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param classes empty during training
  * @param row the first row of its table; empty for other data, and if the dataset is gone
  */
-record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes, Map<String, String> row) {
+record ModelDetails(
+    @Nullable ModelInputs inputs, List<ClassAccuracy> classes, Map<String, String> row) {
   static final ModelDetails UNKNOWN = new ModelDetails(null, List.of(), Map.of());
 
   ModelDetails {

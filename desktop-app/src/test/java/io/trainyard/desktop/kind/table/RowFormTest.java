@@ -49,7 +49,8 @@ class RowFormTest {
   @Test
   void startsWithARowOfTheDatasetAndReturnsToIt() throws Exception {
     RowForm form = form();
-    Map<String, String> row = Map.of("id", "7", "sex", "female", "age", "", "fare", "9", "alone", "Yes", "port", "Cork");
+    Map<String, String> row =
+        Map.of("id", "7", "sex", "female", "age", "", "fare", "9", "alone", "Yes", "port", "Cork");
 
     List<String> shown =
         WindowThread.get(() -> {

@@ -103,12 +103,16 @@ class ComputersCardTest {
   void callsTheScriptsOfTheViewerTheirOwn() throws Exception {
     allowed = List.of("host", "bob");
 
-    assertThat(labels(cardWith("IDLE", "NO_RUN"))).contains("Runs your queued scripts, and those of bob");
+    assertThat(labels(cardWith("IDLE", "NO_RUN")))
+        .contains("Runs your queued scripts, and those of bob");
   }
 
   @Test
   void aComputerIsNotIdleWhileItsUserRunsAScript() throws Exception {
-    connection.setRuns(script("a", RunState.RUNNING), script("b", RunState.RUNNING), script("c", RunState.SUCCEEDED));
+    connection.setRuns(
+        script("a", RunState.RUNNING),
+        script("b", RunState.RUNNING),
+        script("c", RunState.SUCCEEDED));
 
     ComputersCard card = cardWith("IDLE", "NO_RUN");
 
@@ -119,7 +123,8 @@ class ComputersCardTest {
   }
 
   private static RunView script(String id, RunState state) {
-    return SampleScripts.run(id, state, json -> json.findParent("computer").put("computer", "Laptop.local"));
+    return SampleScripts.run(
+        id, state, json -> json.findParent("computer").put("computer", "Laptop.local"));
   }
 
   private static List<String> labels(Node node) {
@@ -157,9 +162,7 @@ class ComputersCardTest {
         List.of(),
         3,
         90,
-        name.equals("desk")
-            ? new ScriptOffer(allowed, List.of(gpu("a"), gpu("b")), null)
-            : null);
+        name.equals("desk") ? new ScriptOffer(allowed, List.of(gpu("a"), gpu("b")), null) : null);
   }
 
   private static ScriptOffer.Gpu gpu(String id) {

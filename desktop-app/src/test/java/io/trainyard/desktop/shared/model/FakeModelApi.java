@@ -279,7 +279,8 @@ final class FakeModelApi extends ModelApi {
   static ModelDetails tableDetails(String runId) {
     return new ModelDetails(
         new ModelInputs(runId, List.of("no", "yes"), List.of(8), ShipTable.preparation()),
-        List.of(new ClassAccuracy("no", 90, 81, 95), new ClassAccuracy("yes", 60, 46, 55)), Map.of());
+        List.of(new ClassAccuracy("no", 90, 81, 95), new ClassAccuracy("yes", 60, 46, 55)),
+        Map.of());
   }
 
   static ModelView model(String run, ModelType kind, double accuracy, String... labels) {

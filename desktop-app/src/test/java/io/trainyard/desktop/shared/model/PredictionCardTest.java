@@ -188,7 +188,8 @@ class PredictionCardTest {
     SoundPreparation sound = new SoundPreparation(SoundPreparation.RATE, null, null);
     api.details.put(
         "a",
-        new ModelDetails(new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of(), Map.of()));
+        new ModelDetails(
+            new ModelInputs("a", List.of("0"), sound.itemShape(), sound), List.of(), Map.of()));
     PredictionViewModel prediction =
         new PredictionViewModel(
             ModelRow.finished(FakeModelApi.pretrained("a", 0.9, 0.9)), api, held.tasks());

@@ -80,7 +80,9 @@ class TryDetectorTest {
           new PicturePreparation(
               PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"));
       return new ModelDetails(
-          new ModelInputs(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes), List.of(), Map.of());
+          new ModelInputs(runId, List.of("fish", "shark"), List.of(14, 14, 3), boxes),
+          List.of(),
+          Map.of());
     }
 
     @Override

@@ -290,7 +290,9 @@ class TryPaneTest {
 
   private static ModelDetails details(Preparation preparation) {
     return new ModelDetails(
-        new ModelInputs("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of(), Map.of());
+        new ModelInputs("run", List.of("cat", "dog"), List.of(8, 8), preparation),
+        List.of(),
+        Map.of());
   }
 
   @Test

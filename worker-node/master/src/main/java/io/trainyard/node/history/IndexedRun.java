@@ -138,7 +138,8 @@ public final class IndexedRun {
     index = null;
     try {
       catchUp(current, counting);
-      if (current.unwrittenCount() > WORTH_WRITING && unwrittenOfAll.getAsLong() > MAX_UNWRITTEN_OF_ALL) {
+      if (current.unwrittenCount() > WORTH_WRITING
+          && unwrittenOfAll.getAsLong() > MAX_UNWRITTEN_OF_ALL) {
         current.write();
       }
       seen = new Seen(known, counting, current.ranges());

@@ -79,7 +79,8 @@ final class SeriesCurve {
       int number = i;
       Bounds part = all.get(i).shifted(segment.shift());
       if (part.minStep() <= last) {
-        Bounds shown = new Bounds(part.minStep(), Math.min(last, part.maxStep()), part.minAt(), part.maxAt());
+        Bounds shown =
+            new Bounds(part.minStep(), Math.min(last, part.maxStep()), part.minAt(), part.maxAt());
         parts.add(new Part(shown, () -> segment.shown(rows.part(number, segment.shift()))));
       }
     }

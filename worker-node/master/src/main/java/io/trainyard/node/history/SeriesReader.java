@@ -45,13 +45,15 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
     // Only all values show which of the repeats of a step is the last.
     if (isTime() || isSorted()) {
       List<SeriesPoint> outline = inRange(placed(curve.outline()));
-      if (outline.size() >= query.points() / 2 && SeriesPoint.weight(outline) > 2L * query.points()) {
+      if (outline.size() >= query.points() / 2
+          && SeriesPoint.weight(outline) > 2L * query.points()) {
         return Optional.of(values(runId, outline, lowest(all), highest(all)));
       }
     }
     List<SeriesPoint> held = new ArrayList<>();
     DoubleSummaryStatistics xs = new DoubleSummaryStatistics();
-    for (List<SeriesPoint> points : (Iterable<List<SeriesPoint>>) (isSorted() ? reduced() : logged())::iterator) {
+    for (List<SeriesPoint> points :
+        (Iterable<List<SeriesPoint>>) (isSorted() ? reduced() : logged())::iterator) {
       if (held.size() > MAX_HELD_POINTS) {
         held = new ArrayList<>(SeriesPoint.thin(inRange(held), MAX_HELD_POINTS / 2));
       }
@@ -60,7 +62,9 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
     }
     double minX = axis == null ? lowest(all) : xs.getMin();
     double maxX = axis == null ? highest(all) : xs.getMax();
-    return held.isEmpty() ? Optional.empty() : Optional.of(values(runId, inRange(held), minX, maxX));
+    return held.isEmpty()
+        ? Optional.empty()
+        : Optional.of(values(runId, inRange(held), minX, maxX));
   }
 
   private SeriesValues values(String runId, List<SeriesPoint> points, double minX, double maxX) {
@@ -76,7 +80,8 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
       means[i] = point.mean();
       exact &= point.weight() == 1;
     }
-    return new SeriesValues(runId, x, values, means, minX, maxX, curve.extent().range().count(), exact);
+    return new SeriesValues(
+        runId, x, values, means, minX, maxX, curve.extent().range().count(), exact);
   }
 
   /** The values in the range and some around it, in the logged order. Reads while it is used. */
@@ -86,16 +91,20 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
         .map(some -> placed(some.stream().flatMap(part -> part.points().get().stream()).toList()));
   }
 
-  /** The usual curve is sorted, so each part can be cut and thinned at once, which is much faster. */
+  /**
+   * The usual curve is sorted, so each part can be cut and thinned at once, which is much faster.
+   */
   private Stream<List<SeriesPoint>> reduced() {
     List<Part> parts = wantedParts();
-    int share = Math.max(SeriesQuery.MIN_POINTS, 4 * query.points() / Math.max(1, parts.size() - 2));
-    return parts.stream().map(part -> {
-      List<SeriesPoint> points = part.points().get();
-      int from = Math.max(0, countBelow(query.least(), points) - 1);
-      int to = Math.min(points.size(), countBelow(Math.nextUp(query.most()), points) + 1);
-      return SeriesPoint.thin(points.subList(from, to), share);
-    });
+    int share =
+        Math.max(SeriesQuery.MIN_POINTS, 4 * query.points() / Math.max(1, parts.size() - 2));
+    return parts.stream()
+        .map(part -> {
+          List<SeriesPoint> points = part.points().get();
+          int from = Math.max(0, countBelow(query.least(), points) - 1);
+          int to = Math.min(points.size(), countBelow(Math.nextUp(query.most()), points) + 1);
+          return SeriesPoint.thin(points.subList(from, to), share);
+        });
   }
 
   private static int countBelow(double x, List<SeriesPoint> sorted) {
@@ -106,17 +115,32 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
 
   private List<Part> wantedParts() {
     List<Part> all = curve.parts();
-    return axis == null ? around(all, query.least(), query.most(), isSorted(), this::lowest, this::highest) : all;
+    return axis == null
+        ? around(all, query.least(), query.most(), isSorted(), this::lowest, this::highest)
+        : all;
   }
 
   /** The parts that overlap a range, and those with the nearest value on each side of it. */
   private static List<Part> around(
-      List<Part> parts, double from, double to, boolean sorted, ToDoubleFunction<Bounds> lowest, ToDoubleFunction<Bounds> highest) {
+      List<Part> parts,
+      double from,
+      double to,
+      boolean sorted,
+      ToDoubleFunction<Bounds> lowest,
+      ToDoubleFunction<Bounds> highest) {
     List<Bounds> all = parts.stream().map(Part::bounds).toList();
-    double below = all.stream().mapToDouble(sorted ? lowest : highest).filter(x -> x < from).max().orElse(from);
-    double above = all.stream().mapToDouble(sorted ? highest : lowest).filter(x -> x > to).min().orElse(to);
+    double below =
+        all.stream()
+            .mapToDouble(sorted ? lowest : highest)
+            .filter(x -> x < from)
+            .max()
+            .orElse(from);
+    double above =
+        all.stream().mapToDouble(sorted ? highest : lowest).filter(x -> x > to).min().orElse(to);
     return parts.stream()
-        .filter(part -> highest.applyAsDouble(part.bounds()) >= below && lowest.applyAsDouble(part.bounds()) <= above)
+        .filter(part ->
+            highest.applyAsDouble(part.bounds()) >= below
+                && lowest.applyAsDouble(part.bounds()) <= above)
         .toList();
   }
 
@@ -152,7 +176,13 @@ record SeriesReader(SeriesQuery query, SeriesCurve curve, @Nullable SeriesCurve 
     double first = (double) steps[0];
     double last = (double) steps[steps.length - 1];
     for (Part part :
-        around(axis.parts(), first, last, axis.isAscending(), b -> (double) b.minStep(), b -> (double) b.maxStep())) {
+        around(
+            axis.parts(),
+            first,
+            last,
+            axis.isAscending(),
+            b -> (double) b.minStep(),
+            b -> (double) b.maxStep())) {
       for (SeriesPoint point : part.points().get()) {
         int place = placeOf(point.step(), steps);
         SeriesPoint known = nearest[place];

@@ -76,7 +76,9 @@ final class StoredSegment {
 
   /** A thinned curve of all values, with so many milliseconds added to their times. */
   List<SeriesPoint> outline(long shift) {
-    return Stream.concat(outline.stream(), tail.stream()).map(point -> point.shifted(shift)).toList();
+    return Stream.concat(outline.stream(), tail.stream())
+        .map(point -> point.shifted(shift))
+        .toList();
   }
 
   /** The bounds of each part. The values in memory are the last part. */
@@ -102,7 +104,8 @@ final class StoredSegment {
     List<SeriesPoint> points = new ArrayList<>(size);
     for (int i = 0; i < size; i++) {
       points.add(
-          SeriesPoint.logged(columns[0][i], columns[1][i] + shift, Double.longBitsToDouble(columns[2][i])));
+          SeriesPoint.logged(
+              columns[0][i], columns[1][i] + shift, Double.longBitsToDouble(columns[2][i])));
     }
     return points;
   }

@@ -34,7 +34,9 @@ class SeriesRouteTest extends MasterRoutesFixture {
   void allNumbersArriveUnchanged(boolean packed) throws Exception {
     double[] numbers = {0.1, Double.NaN, Double.NEGATIVE_INFINITY, Double.MIN_VALUE};
     node.fakeBackend.otherAnswer =
-        () -> new SeriesPage(List.of(new SeriesValues("a", numbers, numbers, numbers, 0, 1, 4, true)));
+        () ->
+            new SeriesPage(
+                List.of(new SeriesValues("a", numbers, numbers, numbers, 0, 1, 4, true)));
 
     String json = node.get(PATH + "run=a&name=loss&packed=" + packed).body();
 

@@ -43,7 +43,8 @@ public record SeriesRoute(Series series, Runs runs, RequestExecutor executor, Ht
             writeCsv(query(request), out);
           } else {
             SeriesPage page = series.read(query(request));
-            byte[] json = request.booleanParameter("packed") ? Json.compact(page) : Json.bytes(page);
+            byte[] json =
+                request.booleanParameter("packed") ? Json.compact(page) : Json.bytes(page);
             out.write(options.pretty() ? Json.pretty(page).getBytes(UTF_8) : json);
           }
           return true;
