@@ -33,24 +33,31 @@ record ChartPlaces(Map<String, Rectangle2D> headings, Map<String, Rectangle2D> c
     double top = 0;
     double bottom = 0;
     int column = 0;
-    for (var section : sections.entrySet()) {
-      boolean hidden = heading > 0 && folded.contains(section.getKey());
-      List<String> names = hidden ? List.of() : section.getValue();
+    List<String> keys = List.copyOf(sections.keySet());
+    List<List<String>> shown =
+        keys.stream()
+            .map(key -> heading > 0 && folded.contains(key) ? List.<String>of() : sections.getOrDefault(key, List.of()))
+            .toList();
+    for (int section = 0; section < keys.size(); section++) {
+      List<String> names = shown.get(section);
       int wide = Math.max(1, names.size());
       if (column > 0 && column + wide > columns) {
         column = 0;
         top = bottom + GAP;
       }
       if (heading > 0) {
-        headings.put(section.getKey(), new Rectangle2D(column * across, top, across - GAP, heading));
+        headings.put(keys.get(section), new Rectangle2D(column * across, top, across - GAP, heading));
         bottom = Math.max(bottom, top + heading);
       }
+      // The last section of a row takes the rest of its width.
+      boolean last = section + 1 == keys.size() || column + wide + shown.get(section + 1).size() > columns;
+      double each = last && wide < columns ? Math.floor((columns - column) * across / wide) : across;
       for (int i = 0; i < names.size(); i++) {
         double y = top + heading + Math.floorDiv(i, columns) * (high + GAP);
-        charts.put(names.get(i), new Rectangle2D((column + i) % columns * across, y, across - GAP, high));
+        charts.put(names.get(i), new Rectangle2D(column * across + i % columns * each, y, each - GAP, high));
         bottom = Math.max(bottom, y + high);
       }
-      column += wide;
+      column = last && !names.isEmpty() ? columns : column + wide;
     }
     return new ChartPlaces(headings, charts, bottom);
   }

@@ -47,8 +47,6 @@ import javafx.stage.FileChooser;
 import javafx.util.Duration;
 import javafx.util.Subscription;
 import javax.imageio.ImageIO;
-import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.material2.Material2MZ;
 
 /** The chart of one metric of all compared runs. It exists only while it can be seen. */
 final class MetricChartCard extends VBox implements AutoCloseable {
@@ -97,8 +95,9 @@ final class MetricChartCard extends VBox implements AutoCloseable {
   }
 
   private MenuButton menu(Supplier<List<MenuItem>> axes) {
-    MenuButton menu = new MenuButton("", new FontIcon(Material2MZ.MORE_HORIZ));
+    MenuButton menu = new MenuButton();
     menu.setAccessibleText(texts.get("compare.more", name));
+    menu.setTooltip(new Tooltip(menu.getAccessibleText()));
     Buttons.fillOnShowing(menu, () -> List.of(
         new Menu(texts.get("compare.axis.own"), null, axes.get().toArray(MenuItem[]::new)),
         Buttons.menuItem(texts.get("compare.savePicture"), this::savePicture),
