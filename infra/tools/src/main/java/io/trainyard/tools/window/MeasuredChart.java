@@ -46,12 +46,14 @@ record MeasuredChart(Parent node, boolean threadSafe, PointListener points, Runn
             new UiThread(),
             () -> DesktopSettings.DEFAULT_CHARTS_PER_SECOND);
     List<ChartSeries> series = new ArrayList<>();
+    List<PointSeries> growing = new ArrayList<>();
     for (int curve = 0; curve < curves.series(); curve++) {
       // Keeps all points, because the benchmark measures how fast they are drawn.
       PointSeries points = new PointSeries(Integer.MAX_VALUE);
       for (long i = 1; i <= curves.points(); i++) {
         points.add(new Point(1, i, i, curves.value(curve, i)));
       }
+      growing.add(points);
       series.add(new ChartSeries(Integer.toString(curve), curve, points, true, 0));
     }
     chart.setSeries(series);
@@ -59,7 +61,7 @@ record MeasuredChart(Parent node, boolean threadSafe, PointListener points, Runn
     return new MeasuredChart(
         chart,
         true,
-        (curve, i, value) -> series.get(curve).points().add(new Point(1, i, i, value)),
+        (curve, i, value) -> growing.get(curve).add(new Point(1, i, i, value)),
         chart::close);
   }
 
