@@ -125,12 +125,12 @@ final class RunsTableColumns {
         column,
         field.id(),
         HyperparameterTexts.brief(names.label(field)),
-        field == Fact.PROJECT ? 120 : 84);
+        field == Fact.PROJECT ? 120 : 104);
     if (field == Fact.PROJECT) {
       column.setCellFactory(ignored ->
           new TextCell(entry -> RunEntryTexts.common(entry, run -> names.text(field, run)), ""));
     } else {
-      numeric(column, entry -> names.text(field, entry.run()));
+      numeric(column, entry -> names.brief(field, entry.run()));
     }
     return column;
   }

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The names and values of the fields of runs in the language of the window. */
 public record FieldTexts(Translations texts, Supplier<DatasetNames> datasets) {
+  private static final int MAX_DIGITS = 9;
+
   /** With the datasets that the window knows at the time of each call. */
   public static FieldTexts of(PageContext context) {
     return new FieldTexts(context.texts(), () -> context.snapshot().datasets());
@@ -83,6 +85,15 @@ public record FieldTexts(Translations texts, Supplier<DatasetNames> datasets) {
     return field == Fact.SCORE
         ? new EstimateTexts(texts).figure(run)
         : format(field, value(field, run));
+  }
+
+  /** As {@link #text}, but rounds a long fraction, of which a cell would cut off the exponent. */
+  public String brief(RunField field, RunView run) {
+    String text = text(field, run);
+    FieldValue key = text.length() > MAX_DIGITS ? field.keyOf(run) : null;
+    return key != null && key.isNumber() && key.number() != Math.rint(key.number())
+        ? ScriptFacts.value(key.number(), texts.sentences())
+        : text;
   }
 
   /** As {@link #text}, but equal numbers have equal texts, however a script spelled them. */

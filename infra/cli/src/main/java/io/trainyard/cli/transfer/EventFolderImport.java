@@ -8,6 +8,7 @@ import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.RunFieldLimits;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.system.script.events.EventRun;
 import io.trainyard.system.script.events.EventRuns;
 import io.trainyard.system.thread.DaemonThreads;
@@ -67,13 +68,14 @@ record EventFolderImport(CommandContext context, Path root, boolean json) {
         Stream.generate(() -> Executors.newSingleThreadExecutor(DaemonThreads.named("import")))
             .limit(LANES)
             .toList();
+    String project = ScriptSpec.projectOf(root.toAbsolutePath().normalize());
     Map<String, Integer> numbers = new HashMap<>();
     List<CompletableFuture<EventImport.Result>> imports = new ArrayList<>();
     for (EventRun run : runs) {
       int lane = numbers.computeIfAbsent(run.identity(), _ -> numbers.size()) % LANES;
       imports.add(
           CompletableFuture.supplyAsync(
-              () -> new EventImport(client, run, name(run)).run(progress), lanes.get(lane)));
+              () -> new EventImport(client, run, name(run), project).run(progress), lanes.get(lane)));
     }
     lanes.forEach(ExecutorService::shutdown);
     return imports;

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Imports one training from its event files, as the run of a script. The run's id follows from the
@@ -66,15 +67,17 @@ final class EventImport {
   private final TrainyardClient client;
   private final EventRun events;
   private final String name;
+  private final @Nullable String project;
   private final List<String> command;
   private final List<String> replaced = new ArrayList<>();
   private final Set<String> notices = new LinkedHashSet<>();
   private long stored;
 
-  EventImport(TrainyardClient client, EventRun events, String name) {
+  EventImport(TrainyardClient client, EventRun events, String name, @Nullable String project) {
     this.client = client;
     this.events = events;
     this.name = name;
+    this.project = project;
     this.command = List.of("trainyard", "import", Words.safe(events.folder().toString()));
   }
 
@@ -125,7 +128,7 @@ final class EventImport {
 
   /** Returns empty if the run of this key was removed. */
   private Optional<RunView> begin(String key) {
-    var request = new ScriptRequest(new ScriptSpec(command, null, null, null, null), name, null);
+    var request = new ScriptRequest(new ScriptSpec(command, null, null, null, project), name, null);
     try {
       return Optional.of(client.scripts().begin(request, key));
     } catch (TrainyardException e) {
