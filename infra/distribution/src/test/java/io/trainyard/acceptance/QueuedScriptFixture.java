@@ -150,7 +150,11 @@ abstract class QueuedScriptFixture {
     String id = person.client().scripts().storeArchive("unsent", zip, TransferProgress.NONE).id();
     return new ScriptRequest(
         new ScriptSpec(
-            List.of("sh", "-c", script), null, null, new ScriptJob(id, null, 0, null, null, null), null),
+            List.of("sh", "-c", script),
+            null,
+            null,
+            new ScriptJob(id, null, 0, null, null, null),
+            null),
         null,
         null);
   }

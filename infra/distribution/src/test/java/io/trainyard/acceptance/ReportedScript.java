@@ -20,7 +20,8 @@ record ReportedScript(ScriptsClient scripts, String id) {
   static final ScriptMedia TEXT = new ScriptMedia.Text("val/sample", 1, 0, "<b>To be</b>");
 
   static ReportedScript begin(TrainyardClient client, String rate) {
-    ScriptSpec spec = new ScriptSpec(List.of("python", "train.py"), "laptop", "3f2a9c0", null, null);
+    ScriptSpec spec =
+        new ScriptSpec(List.of("python", "train.py"), "laptop", "3f2a9c0", null, null);
     String id =
         client
             .scripts()

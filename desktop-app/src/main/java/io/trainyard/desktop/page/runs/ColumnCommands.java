@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.run.RunView;
-import javafx.scene.control.TableColumn;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.page.runs.ColumnChooser.Choice;
 import io.trainyard.desktop.shared.runs.FieldTexts;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.ToggleButton;
 
 /** What users can do with the columns: choose them, and filter, group and plot by each. */

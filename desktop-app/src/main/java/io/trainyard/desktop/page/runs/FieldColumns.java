@@ -2,13 +2,13 @@ package io.trainyard.desktop.page.runs;
 
 import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.run.RunView;
-import javafx.scene.control.TableColumn;
 import io.trainyard.desktop.control.TableColumns;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import javafx.scene.control.TableColumn;
 
 /**
  * Adds and removes the table's columns for settings and metrics. One stays while it is automatic or

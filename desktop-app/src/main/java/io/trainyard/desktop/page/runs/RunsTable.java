@@ -28,13 +28,14 @@ final class RunsTable extends TableView<RunRow> {
       List.of("lossCurve", "took", "model", "progress", "labels", "submitted", "project");
 
   private static final double SCROLL_BAR = 16;
+  private static final double NARROW = 600;
 
   /** The columns that are shown whenever there is room. */
   private final Set<String> automatic = new HashSet<>();
 
   private final Set<String> wanted = new HashSet<>();
 
-  private List<String> dispensable = DISPENSABLE;
+  private List<String> firstToHide = List.of();
   private boolean fitting;
   private Function<TableColumn<RunRow, ?>, List<MenuItem>> headingMenu = column -> List.of();
 
@@ -85,7 +86,7 @@ final class RunsTable extends TableView<RunRow> {
 
   /** Names further columns that are hidden if the table is too narrow, before the usual ones. */
   void hideFirst(List<String> ids) {
-    dispensable = Stream.concat(ids.stream(), DISPENSABLE.stream()).distinct().toList();
+    firstToHide = ids;
     fit();
   }
 
@@ -118,6 +119,15 @@ final class RunsTable extends TableView<RunRow> {
       return;
     }
     fitting = true;
+    // Beside the charts, the state would leave no room for any result.
+    List<String> dispensable =
+        Stream.of(
+                firstToHide,
+                DISPENSABLE,
+                getWidth() < NARROW ? List.of("state") : List.<String>of())
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
     List<TableColumn<RunRow, ?>> shown =
         getColumns().stream().filter(column -> !isHidden(column)).toList();
     double excess = shown.stream().mapToDouble(RunsTable::width).sum() + SCROLL_BAR - getWidth();

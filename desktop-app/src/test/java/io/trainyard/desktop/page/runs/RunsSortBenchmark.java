@@ -23,6 +23,7 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableColumn.SortType;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import org.testfx.api.FxToolkit;
@@ -39,22 +40,25 @@ final class RunsSortBenchmark {
 
   public static void main(String[] args) throws Exception {
     RunView[] runs =
-        IntStream.range(0, Integer.parseInt(args[0])).mapToObj(RunsSortBenchmark::script).toArray(RunView[]::new);
+        IntStream.range(0, Integer.parseInt(args[0]))
+            .mapToObj(RunsSortBenchmark::script)
+            .toArray(RunView[]::new);
     Path folder = Files.createTempDirectory("trainyard-bench");
     FxToolkit.registerPrimaryStage();
     TestMaster master = new TestMaster();
     try {
-      WaitForAsyncUtils.asyncFx(() -> {
-            FakeConnection cluster = new FakeConnection(master.client());
-            cluster.setRuns(runs);
-            RunsPage page = new RunsPage(new FakeWindow().context(cluster, folder));
-            Stage stage = new Stage();
-            stage.setScene(new Scene((Parent) page.node(), 1_072, 716));
-            StyleSheets.apply(stage.getScene(), Theme.DARK);
-            stage.show();
-            page.onShown();
-            measure(stage.getScene());
-          })
+      WaitForAsyncUtils.asyncFx(
+              () -> {
+                FakeConnection cluster = new FakeConnection(master.client());
+                cluster.setRuns(runs);
+                RunsPage page = new RunsPage(new FakeWindow().context(cluster, folder));
+                Stage stage = new Stage();
+                stage.setScene(new Scene((Parent) page.node(), 1_072, 716));
+                StyleSheets.apply(stage.getScene(), Theme.DARK);
+                stage.show();
+                page.onShown();
+                measure(stage.getScene());
+              })
           .get();
     } finally {
       master.close();
@@ -67,14 +71,20 @@ final class RunsSortBenchmark {
     RunsTable table = (RunsTable) scene.lookup("#runs-table");
     for (String id : List.of("config.setting1", "last:val/acc", "run")) {
       TableColumn<RunRow, ?> column = table.column(id);
-      time(scene, "sort by " + id, round -> {
-        table.getSortOrder().setAll(List.of(column));
-        column.setSortType(TableColumn.SortType.values()[round % 2]);
-      });
+      time(
+          scene,
+          "sort by " + id,
+          round -> {
+            table.getSortOrder().setAll(List.of(column));
+            column.setSortType(round % 2 == 0 ? SortType.ASCENDING : SortType.DESCENDING);
+          });
       column.getContextMenu().getOnShowing().handle(null);
       column.getContextMenu().getItems().getFirst().fire();
       TextField input = (TextField) scene.lookup(".condition-chip .text-field");
-      time(scene, "filter by " + id, round -> input.setText((id.equals("run") ? "~" : ">0.") + round));
+      time(
+          scene,
+          "filter by " + id,
+          round -> input.setText((id.equals("run") ? "~" : ">0.") + round));
       ((Button) scene.lookup(".condition-chip .button")).fire();
     }
   }
@@ -103,7 +113,8 @@ final class RunsSortBenchmark {
             RunState.SUCCEEDED,
             json -> {
               for (int i = 0; i < 30; i++) {
-                json.withObject("/script/config").put("setting" + i, String.valueOf(i < 5 ? random.nextDouble() : i));
+                json.withObject("/script/config")
+                    .put("setting" + i, String.valueOf(i < 5 ? random.nextDouble() : i));
               }
             })
         .with("benchmark", metrics);

@@ -75,7 +75,8 @@ record EventFolderImport(CommandContext context, Path root, boolean json) {
       int lane = numbers.computeIfAbsent(run.identity(), _ -> numbers.size()) % LANES;
       imports.add(
           CompletableFuture.supplyAsync(
-              () -> new EventImport(client, run, name(run), project).run(progress), lanes.get(lane)));
+              () -> new EventImport(client, run, name(run), project).run(progress),
+              lanes.get(lane)));
     }
     lanes.forEach(ExecutorService::shutdown);
     return imports;

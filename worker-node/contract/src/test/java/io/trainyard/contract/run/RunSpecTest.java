@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 class RunSpecTest {
   private static final RunSpec SCRIPT =
       new ScriptRunSpec(
-          new ScriptSpec(List.of("python", "train.py"), null, null, null, null), "a", List.of(), "ann");
+          new ScriptSpec(List.of("python", "train.py"), null, null, null, null),
+          "a",
+          List.of(),
+          "ann");
 
   @Test
   void aScriptIsStoredWithoutTheSettingsOfATraining() throws IOException {

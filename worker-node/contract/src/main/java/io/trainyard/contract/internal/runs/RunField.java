@@ -47,7 +47,7 @@ public sealed interface RunField {
 
   /** The order for one sort. It keeps the keys, which would be computed at each comparison. */
   default Comparator<RunView> order(boolean descending) {
-    Map<RunView, Optional<FieldValue>> keys = new IdentityHashMap<>();
+    var keys = new IdentityHashMap<RunView, Optional<FieldValue>>();
     return Comparator.comparing(
         run -> keys.computeIfAbsent(run, any -> Optional.ofNullable(keyOf(run))).orElse(null),
         FieldValue.order(descending));
