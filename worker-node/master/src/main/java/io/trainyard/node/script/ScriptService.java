@@ -26,9 +26,9 @@ import io.trainyard.node.lookup.RunErrors;
 import io.trainyard.node.master.SubmissionService;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Attempt;
-import io.trainyard.node.run.ResumeRules;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
+import io.trainyard.node.run.ScriptRules;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
 import io.trainyard.store.blob.BlobKind;
@@ -109,7 +109,7 @@ public record ScriptService(
       if (training.number() > 1) {
         String person = first.spec().submittedBy();
         String key =
-            TrainingIds.key(ResumeRules.commandOf(first, first.attemptNumber()), training.number());
+            TrainingIds.key(ScriptRules.commandOf(first, first.attemptNumber()), training.number());
         run = script(begin(labels.furtherRun(), person, key).runId());
         labels
             .changes(first, new ScriptTraining(1, null, null, null), true)

@@ -20,10 +20,10 @@ import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.EndReasons;
-import io.trainyard.node.run.ResumeRules;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.run.RunViews;
+import io.trainyard.node.run.ScriptRules;
 import io.trainyard.node.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,7 +218,7 @@ class ScriptResumesTest {
     assertThat(known.state()).isEqualTo(RunState.STARTING);
     assertThat(known.spec()).isEqualTo(run().spec());
     assertThat(known.files()).isEqualTo(run().files());
-    assertThat(ResumeRules.isKnownInPart(known)).isTrue();
-    assertThat(ResumeRules.isKnownInPart(run())).isFalse();
+    assertThat(ScriptRules.isKnownInPart(known)).isTrue();
+    assertThat(ScriptRules.isKnownInPart(run())).isFalse();
   }
 }

@@ -9,8 +9,8 @@ import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.JournalEntry;
-import io.trainyard.node.run.ResumeRules;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.ScriptRules;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -33,7 +33,7 @@ public record JournalRunStates(Journal journal) {
     return journal
         .registry()
         .find(runId)
-        .filter(run -> !ResumeRules.isKnownInPart(run))
+        .filter(run -> !ScriptRules.isKnownInPart(run))
         .map(JournalRunStates::summary);
   }
 

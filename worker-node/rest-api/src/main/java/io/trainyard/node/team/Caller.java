@@ -10,8 +10,8 @@ import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.node.run.Attempt;
-import io.trainyard.node.run.ResumeRules;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.ScriptRules;
 import io.trainyard.system.script.TrainingIds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,7 +70,7 @@ public record Caller(Person person, boolean lends, @Nullable String computer) {
     return run.spec().tags().stream()
         .filter(tag -> tag.startsWith(ScriptTraining.GROUP))
         .flatMap(tag -> runs.apply(tag.substring(ScriptTraining.GROUP.length())).stream())
-        .flatMap(first -> claimed(first).mapToObj(number -> ResumeRules.commandOf(first, number)))
+        .flatMap(first -> claimed(first).mapToObj(number -> ScriptRules.commandOf(first, number)))
         .anyMatch(command ->
             IntStream.rangeClosed(2, ScriptTraining.MAX_NUMBER)
                 .anyMatch(number -> TrainingIds.of(command, number).equals(run.id())));

@@ -58,7 +58,7 @@ public final class JournalReducer {
       return SearchRules.apply(next, entry, ofSearch);
     }
     if (event instanceof ScriptEvent.ScriptResumed resumed && !next.isIdTaken(resumed.runId())) {
-      return ResumeRules.applyToUnknown(next, entry, resumed);
+      return ScriptRules.resumeUnknown(next, entry, resumed);
     }
     return next.find(((RunEvent) event).runId())
         .map(run -> applyToRun(new RunEventContext(next, run, entry)))

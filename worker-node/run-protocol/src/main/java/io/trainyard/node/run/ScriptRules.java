@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePVector;
 
-/** R14 to R16: the events of scripts. */
-final class ScriptRules {
+/** R14 to R17: the events of scripts. */
+public final class ScriptRules {
   static final String FAILED = "SCRIPT_FAILED";
 
   private ScriptRules() {}
@@ -58,7 +60,7 @@ final class ScriptRules {
     } else if (event instanceof ScriptEvent.ScriptUpdated updated) {
       return update(context, script, updated);
     } else if (event instanceof ScriptEvent.ScriptResumed resumed) {
-      return ResumeRules.apply(context, script, resumed);
+      return resume(context, script, resumed);
     } else if (event instanceof ScriptEvent.ScriptFilesRemoved removed) {
       List<ScriptFile> rest =
           script.files().stream().filter(file -> !removed.names().contains(file.name())).toList();
@@ -167,5 +169,70 @@ final class ScriptRules {
 
   static RunError failure(CodedReason reason) {
     return new RunError(FAILED, reason.sentence(), null, reason);
+  }
+
+  /** R17: a script that has ended gets a further attempt. */
+  private static Transition resume(
+      RunEventContext context, ScriptView script, ScriptEvent.ScriptResumed event) {
+    Run run = context.run();
+    if (!run.hasEnded()
+        || run.submission().origin() != null
+        || run.attemptNumber() != event.resumption().afterAttempt()) {
+      return context.rejected("it was imported, or has been resumed already");
+    }
+    List<Attempt> attempts =
+        run.attempts().stream()
+            .map(attempt -> attempt.ofScript(event.setAside().contains(attempt.number())))
+            .toList();
+    ScriptSpec spec = event.spec().script();
+    Run next =
+        run.with(event.spec())
+            .with(TreePVector.from(attempts))
+            .withFailedAttempts(0)
+            .with(
+                new ScriptView(
+                    spec.masked(),
+                    script.config(),
+                    script.summary(),
+                    event.files(),
+                    null,
+                    script.unsent(),
+                    event.resumption()));
+    return spec.job() == null
+        ? context.counted(tracked(next, spec, context.appendedAt()))
+        : context.queued(next, PlainRunReasons.QUEUED);
+  }
+
+  /** Creates the run for a worker that reads the journal from a point after its submission. */
+  static Transition resumeUnknown(
+      RunRegistry registry, JournalEntry entry, ScriptEvent.ScriptResumed event) {
+    Instant at = entry.appendedAt();
+    var submission =
+        new Submission(
+            event.runId(), entry.offset(), at, event.spec(), "", null, null, null, null, null);
+    List<Attempt> closed =
+        IntStream.rangeClosed(1, event.resumption().afterAttempt())
+            .mapToObj(n -> Attempt.open(n, "", at).closed(Attempt.Outcome.LOST, null, at, null))
+            .toList();
+    Run ended =
+        Run.submitted(submission, 0, new RunStatus(new RunPhase.Completed(), at, ""))
+            .with(TreePVector.from(closed));
+    return resume(
+        new RunEventContext(registry, ended, entry), ScriptView.of(event.spec().script()), event);
+  }
+
+  /** Whether this node knows the run only from its resume on. */
+  public static boolean isKnownInPart(Run run) {
+    return run.resumed() != null && run.submission().requestHash().isEmpty();
+  }
+
+  /**
+   * The ids of a command's further trainings follow from this name, so that those of a resumed
+   * script are new runs.
+   */
+  public static String commandOf(Run run, int attempt) {
+    boolean resumed =
+        run.attempts().stream().anyMatch(it -> it.number() < attempt && it.started() != null);
+    return resumed ? run.id() + "." + attempt : run.id();
   }
 }
