@@ -29,7 +29,8 @@ public record ChartFrame(
    * @param band the outline of an area behind it; empty for none
    * @param dots whether to mark each point
    */
-  public record Curve(ChartSeries series, ChartLine main, ChartLine faint, ChartLine band, boolean dots) {}
+  public record Curve(
+      ChartSeries series, ChartLine main, ChartLine faint, ChartLine band, boolean dots) {}
 
   ChartFrame withY(@Nullable AxisRange zoomed) {
     return zoomed == null ? this : new ChartFrame(curves, axis, logarithmic, fullRange, x, zoomed);

@@ -31,7 +31,8 @@ record ChartFrameBuilder(ValueAxisRange scale) {
     return new ChartFrame(curves, request.axis(), logarithmic, whole, x, y);
   }
 
-  private static Curve curve(ChartSeries series, ChartFrameRequest request, AxisRange x, boolean faint) {
+  private static Curve curve(
+      ChartSeries series, ChartFrameRequest request, AxisRange x, boolean faint) {
     boolean smooth = series.smoothed() && request.smoothing() > 0;
     Drawing drawing =
         new Drawing(
@@ -49,7 +50,7 @@ record ChartFrameBuilder(ValueAxisRange scale) {
       return new Curve(series, points.smoothed(drawing), behind, band, isSparse(raw, drawing));
     }
     boolean few = raw.size() <= MAX_DOTTED_POINTS;
-    boolean dots = series.smoothed() || !faint ? isSparse(raw, drawing) : few;
+    boolean dots = (series.smoothed() || !faint) ? isSparse(raw, drawing) : few;
     return new Curve(series, raw, ChartLine.EMPTY, band, dots);
   }
 

@@ -142,7 +142,8 @@ final class ChartInputHandler {
   }
 
   private static boolean isWideEnough(AxisRange range) {
-    return range.width() > Math.abs(range.to()) * MIN_RELATIVE_WIDTH && Double.isFinite(range.width());
+    return range.width() > Math.abs(range.to()) * MIN_RELATIVE_WIDTH
+        && Double.isFinite(range.width());
   }
 
   /** It also sets a zoom of x, so that whatever resets that one resets both. */
@@ -211,7 +212,8 @@ final class ChartInputHandler {
   private void zoom(AxisRange wanted) {
     ChartFrame frame = plotArea.frame();
     // A range of two steps has two labels.
-    if (frame != null && (frame.axis() == Axis.ITERATION ? wanted.width() >= 2 : isWideEnough(wanted))) {
+    if (frame != null
+        && (frame.axis() == Axis.ITERATION ? wanted.width() >= 2 : isWideEnough(wanted))) {
       AxisRange within = wanted.within(frame.fullRange());
       settings.zoom().set(within.width() >= frame.fullRange().width() ? null : within);
     }

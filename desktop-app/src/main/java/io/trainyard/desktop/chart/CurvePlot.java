@@ -120,7 +120,8 @@ final class CurvePlot extends XYPlot {
     for (int i = 0; i < line.size(); i++) {
       if (!Double.isNaN(line.y()[i])) {
         g2.fill(
-            new Ellipse2D.Double(x(line, i, area) - size / 2, y(line, i, area) - size / 2, size, size));
+            new Ellipse2D.Double(
+                x(line, i, area) - size / 2, y(line, i, area) - size / 2, size, size));
       }
     }
   }

@@ -182,7 +182,8 @@ public final class LiveChart extends Region implements AutoCloseable {
   public void setSeries(List<ChartSeries> next) {
     allSeries = List.copyOf(next);
     scheduler.setSeries(allSeries);
-    settings.setSeries(this, next.stream().filter(it -> it.points() instanceof PointSeries).toList());
+    settings.setSeries(
+        this, next.stream().filter(it -> it.points() instanceof PointSeries).toList());
     requestFrame();
   }
 
@@ -288,7 +289,8 @@ public final class LiveChart extends Region implements AutoCloseable {
     for (ChartSeries series : allSeries) {
       AxisRange extent = series.points().extent(frame.axis(), series.originMillis());
       if (extent != null && at >= extent.from() - reach && at <= extent.to() + reach) {
-        found.add(new Found(series, series.points().valueAt(frame.axis(), series.originMillis(), at)));
+        found.add(
+            new Found(series, series.points().valueAt(frame.axis(), series.originMillis(), at)));
       }
     }
     double pointed = plotArea.heightAt(input.pointerY());
@@ -296,10 +298,11 @@ public final class LiveChart extends Region implements AutoCloseable {
         .sorted(Comparator.comparingDouble(it -> Math.abs(it.value() - pointed)))
         .limit(Math.clamp((long) (plotArea.height() / READING_HEIGHT) - 1, 4, MAX_READINGS))
         .sorted(Comparator.comparingDouble(Found::value).reversed())
-        .map(it -> new Reading(
-            it.series().name(),
-            config.valueFormat().apply(it.value()),
-            activeTheme.palette().series(it.series().colour())))
+        .map(it ->
+            new Reading(
+                it.series().name(),
+                config.valueFormat().apply(it.value()),
+                activeTheme.palette().series(it.series().colour())))
         .toList();
   }
 

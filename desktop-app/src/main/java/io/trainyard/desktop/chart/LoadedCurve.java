@@ -30,7 +30,8 @@ public final class LoadedCurve implements CurveData {
    */
   public LoadedCurve(SeriesValues whole, @Nullable SeriesValues detail) {
     this.whole = whole;
-    this.ascending = IntStream.range(1, whole.x().length).allMatch(i -> whole.x()[i - 1] <= whole.x()[i]);
+    this.ascending =
+        IntStream.range(1, whole.x().length).allMatch(i -> whole.x()[i - 1] <= whole.x()[i]);
     SeriesValues part = detail == null || detail.x().length == 0 ? whole : detail;
     this.x = joined(part, SeriesValues::x);
     this.values = joined(part, SeriesValues::values);
@@ -45,7 +46,8 @@ public final class LoadedCurve implements CurveData {
     }
     double[] outer = column.apply(whole);
     int before = (int) Arrays.stream(whole.x()).filter(at -> at < part.x()[0]).count();
-    int after = (int) Arrays.stream(whole.x()).filter(at -> at > part.x()[inner.length - 1]).count();
+    int after =
+        (int) Arrays.stream(whole.x()).filter(at -> at > part.x()[inner.length - 1]).count();
     double[] all = Arrays.copyOf(outer, before + inner.length + after);
     System.arraycopy(inner, 0, all, before, inner.length);
     System.arraycopy(outer, outer.length - after, all, before + inner.length, after);
@@ -98,11 +100,14 @@ public final class LoadedCurve implements CurveData {
       return means;
     }
     double[] steps = new double[x.length];
-    Arrays.setAll(steps, i -> switch (drawing.axis()) {
-      case ITERATION -> x[i];
-      case TIME -> x[i] / whole.maxX() * whole.count();
-      case METRIC -> (double) i / x.length * (exact ? x.length : whole.count());
-    });
+    Arrays.setAll(
+        steps,
+        i ->
+            switch (drawing.axis()) {
+              case ITERATION -> x[i];
+              case TIME -> x[i] / whole.maxX() * whole.count();
+              case METRIC -> (double) i / x.length * (exact ? x.length : whole.count());
+            });
     return new Smoothing().smooth(steps, means, x.length, drawing.smoothing(), 0);
   }
 

@@ -86,7 +86,9 @@ public final class SharedChartSettings {
     return expectedEnd;
   }
 
-  /** The live series of all charts. Each chart spans them, so that the axes of the page are equal. */
+  /**
+   * The live series of all charts. Each chart spans them, so that the axes of the page are equal.
+   */
   ReadOnlyObjectProperty<List<ChartSeries>> allSeries() {
     return allSeries.getReadOnlyProperty();
   }

@@ -88,21 +88,26 @@ final class CompareTiming extends AnimationTimer {
     chart.requestFocus();
     began = System.nanoTime();
     chart.settings().zoom().set(new AxisRange(middle, middle + ZOOMED_STEPS));
-    measure("zoomSeconds", () -> curves(chart).allMatch(it -> it instanceof LoadedCurve loaded && loaded.isExact()), this::finish);
+    measure(
+        "zoomSeconds",
+        () -> curves(chart).allMatch(it -> it instanceof LoadedCurve loaded && loaded.isExact()),
+        this::finish);
   }
 
   /** Stops the clock one pulse after the condition holds, when that frame is on the screen. */
   private void measure(String name, BooleanSupplier done, Runnable next) {
-    phase = () -> {
-      if (done.getAsBoolean()) {
-        phase = () -> {
-          // A snapshot waits for the render thread.
-          new Rectangle(1, 1).snapshot(null, null);
-          figures.put(name, (System.nanoTime() - began) / 1e9);
-          next.run();
+    phase =
+        () -> {
+          if (done.getAsBoolean()) {
+            phase =
+                () -> {
+                  // A snapshot waits for the render thread.
+                  new Rectangle(1, 1).snapshot(null, null);
+                  figures.put(name, (System.nanoTime() - began) / 1e9);
+                  next.run();
+                };
+          }
         };
-      }
-    };
   }
 
   private void finish() {

@@ -69,6 +69,9 @@ public final class ThemePalette {
 
   /** The first index of a series that is not taken. */
   public static int firstFree(Collection<Integer> taken) {
-    return IntStream.rangeClosed(0, taken.size()).filter(colour -> !taken.contains(colour)).min().orElseThrow();
+    return IntStream.rangeClosed(0, taken.size())
+        .filter(colour -> !taken.contains(colour))
+        .min()
+        .orElseThrow();
   }
 }

@@ -11,6 +11,7 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import javafx.scene.Scene;
@@ -68,7 +69,12 @@ class LiveChartTest {
 
   private void press(KeyCode key, boolean shift) throws Exception {
     run(() ->
-        chart.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, shift, false, false, false)));
+        chart.fireEvent(
+            new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, shift, false, false, false)));
+  }
+
+  private static double lowest(LiveChart of) throws Exception {
+    return WindowThread.get(() -> Objects.requireNonNull(of.frame()).y().from());
   }
 
   private static List<String> readings(LiveChart of) throws Exception {
@@ -101,10 +107,10 @@ class LiveChartTest {
   @Test
   void zoomsTheValuesOfOneChartUntilTheZoomIsReset() throws Exception {
     press(KeyCode.UP, true);
-    assertThat(WindowThread.get(() -> chart.frame().y().from())).isGreaterThan(5);
-    assertThat(WindowThread.get(() -> other.frame().y().from())).isLessThanOrEqualTo(0);
+    assertThat(lowest(chart)).isGreaterThan(5);
+    assertThat(lowest(other)).isLessThanOrEqualTo(0);
 
     press(KeyCode.HOME, false);
-    await().until(() -> WindowThread.get(() -> chart.frame().y().from() == 0));
+    await().until(() -> lowest(chart) == 0);
   }
 }

@@ -11,7 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LoadedCurveTest {
-  private static final Drawing ALL = new Drawing(Axis.ITERATION, 0, 0, false, new AxisRange(0, 100), 200);
+  private static final Drawing ALL =
+      new Drawing(Axis.ITERATION, 0, 0, false, new AxisRange(0, 100), 200);
 
   private static SeriesValues values(double[] x, double... y) {
     DoubleSummaryStatistics range = Arrays.stream(x).summaryStatistics();
@@ -25,7 +26,8 @@ class LoadedCurveTest {
   @Test
   void putsTheValuesOfAZoomIntoTheWholeCurve() {
     LoadedCurve curve =
-        new LoadedCurve(values(new double[] {0, 50, 100}, 9, 5, 1), values(new double[] {49, 50, 51}, 6, 5, 4));
+        new LoadedCurve(
+            values(new double[] {0, 50, 100}, 9, 5, 1), values(new double[] {49, 50, 51}, 6, 5, 4));
 
     assertThat(curve.raw(ALL).x()).containsExactly(0, 49, 50, 51, 100);
     assertThat(curve.raw(ALL).y()).containsExactly(9, 6, 5, 4, 1);
@@ -44,7 +46,9 @@ class LoadedCurveTest {
   void drawsAGroupOnlyWhereAllMembersHaveValues() {
     CurveData group =
         new LoadedCurve.Group(
-            List.of(curve(new double[] {0, 10, 20, 30}, 0, 2, 4, 6), curve(new double[] {0, 20}, 4, 8)));
+            List.of(
+                curve(new double[] {0, 10, 20, 30}, 0, 2, 4, 6),
+                curve(new double[] {0, 20}, 4, 8)));
 
     assertThat(group.smoothed(ALL).x()).containsExactly(0, 10, 20);
     assertThat(group.smoothed(ALL).y()).containsExactly(2, 4, 6);
@@ -54,8 +58,11 @@ class LoadedCurveTest {
 
   @Test
   void fitsTheAxisOfALossToAZoomedRange() {
-    var loss = new ChartSeries("loss", 0, curve(new double[] {0, 50, 60, 100}, 3, 2.5, 2.4, 2), false, 0);
-    var zoomed = new ChartFrameRequest(Axis.ITERATION, 0, false, new AxisRange(50, 60), Double.NaN, 200, List.of());
+    var loss =
+        new ChartSeries("loss", 0, curve(new double[] {0, 50, 60, 100}, 3, 2.5, 2.4, 2), false, 0);
+    var zoomed =
+        new ChartFrameRequest(
+            Axis.ITERATION, 0, false, new AxisRange(50, 60), Double.NaN, 200, List.of());
 
     ChartFrame frame = new ChartFrameBuilder(ValueAxisRange.FROM_ZERO).build(List.of(loss), zoomed);
 

@@ -52,7 +52,8 @@ class PlotAreaTest {
       double from = random.nextGaussian();
       double to = from + Math.pow(10, random.nextDouble(-4, 4));
 
-      assertThat(RoundTicks.multiples(from, to, PlotArea.tickStep(from, to, 1))).hasSizeBetween(2, 6);
+      assertThat(RoundTicks.multiples(from, to, PlotArea.tickStep(from, to, 1)))
+          .hasSizeBetween(2, 6);
     }
   }
 

@@ -71,7 +71,10 @@ final class ChartGrid extends VBox {
   void show(MetricNames nextNames, List<LegendEntry> nextEntries) {
     names = nextNames;
     entries = nextEntries;
-    sections = isEnlarged() ? Map.of("", List.of(layout.enlarged.get())) : names.sections(layout.search.get());
+    sections =
+        isEnlarged()
+            ? Map.of("", List.of(layout.enlarged.get()))
+            : names.sections(layout.search.get());
     hint.setVisible(sections.isEmpty());
     hint.setText(texts.get(layout.search.get().isBlank() ? "compare.empty" : "compare.noMatch"));
     arrange();
@@ -95,7 +98,9 @@ final class ChartGrid extends VBox {
     sheet.setPrefHeight(places.height());
     sheet.setMinHeight(places.height());
     headings.keySet().retainAll(places.headings().keySet());
-    places.headings().forEach((section, place) -> put(heading(section, folded.contains(section)), place));
+    places
+        .headings()
+        .forEach((section, place) -> put(heading(section, folded.contains(section)), place));
     // Once the user scrolls, the next charts are made ready before they appear.
     double margin = scroll.getVvalue() > 0 ? height / 2 : 0;
     double top = scroll.getVvalue() * Math.max(0, places.height() - height);
@@ -104,19 +109,23 @@ final class ChartGrid extends VBox {
 
   private void showCards(ChartPlaces places, Rectangle2D view) {
     Map<CardKey, MetricChartCard> unused = new HashMap<>(cards);
-    places.charts().forEach((metric, place) -> {
-      if (place.intersects(view)) {
-        CardKey key = new CardKey(metric, tools.axisOf(metric), isEnlarged());
-        unused.remove(key);
-        put(cards.computeIfAbsent(key, any -> card(key, place)), place);
-      }
-    });
+    places
+        .charts()
+        .forEach((metric, place) -> {
+          if (place.intersects(view)) {
+            CardKey key = new CardKey(metric, tools.axisOf(metric), isEnlarged());
+            unused.remove(key);
+            put(cards.computeIfAbsent(key, any -> card(key, place)), place);
+          }
+        });
     unused.values().forEach(MetricChartCard::close);
     cards.keySet().removeAll(unused.keySet());
     // Tab follows the order of the children. Nodes that stay are not moved, and keep the focus.
     List<Region> wanted =
         Stream.<Region>concat(headings.values().stream(), cards.values().stream())
-            .sorted(Comparator.comparingDouble(Region::getLayoutY).thenComparingDouble(Region::getLayoutX))
+            .sorted(
+                Comparator.comparingDouble(Region::getLayoutY)
+                    .thenComparingDouble(Region::getLayoutX))
             .toList();
     sheet.getChildren().retainAll(wanted);
     for (int i = 0; i < wanted.size(); i++) {
@@ -140,11 +149,15 @@ final class ChartGrid extends VBox {
   }
 
   private Button newHeading(String section) {
-    Button heading = Buttons.of(Material2AL.CHEVRON_RIGHT, "", () -> {
-      if (!layout.folded.remove(section)) {
-        layout.folded.add(section);
-      }
-    });
+    Button heading =
+        Buttons.of(
+            Material2AL.CHEVRON_RIGHT,
+            "",
+            () -> {
+              if (!layout.folded.remove(section)) {
+                layout.folded.add(section);
+              }
+            });
     heading.getStyleClass().add("compare-section");
     return heading;
   }
@@ -157,7 +170,10 @@ final class ChartGrid extends VBox {
             () -> toggleSize(key.metric()));
     MetricChartCard card =
         new MetricChartCard(
-            tools.factory(key.x()), key.metric(), key.x(), resize,
+            tools.factory(key.x()),
+            key.metric(),
+            key.x(),
+            resize,
             () -> tools.axes(x -> layout.ownAxes.put(key.metric(), x)));
     put(card, place);
     card.show(names, entries);

@@ -13,7 +13,8 @@ import javafx.geometry.Rectangle2D;
  * @param headings by section; none if there is only one
  * @param charts by metric; without those of folded sections
  */
-record ChartPlaces(Map<String, Rectangle2D> headings, Map<String, Rectangle2D> charts, double height) {
+record ChartPlaces(
+    Map<String, Rectangle2D> headings, Map<String, Rectangle2D> charts, double height) {
   private static final double GAP = 12;
   private static final double HEADING = 26;
   private static final double MIN_WIDTH = 340;
@@ -21,13 +22,17 @@ record ChartPlaces(Map<String, Rectangle2D> headings, Map<String, Rectangle2D> c
   private static final double MAX_HEIGHT = 360;
 
   /** Fills a view of this size with one or two rows; further ones follow below. */
-  static ChartPlaces of(Map<String, List<String>> sections, Set<String> folded, double width, double height) {
+  static ChartPlaces of(
+      Map<String, List<String>> sections, Set<String> folded, double width, double height) {
     int count = sections.values().stream().mapToInt(List::size).sum();
-    int columns = Math.clamp((long) ((width + GAP) / (MIN_WIDTH + GAP)), 1, count == 4 ? 2 : Math.max(1, count));
+    int columns =
+        Math.clamp(
+            (long) ((width + GAP) / (MIN_WIDTH + GAP)), 1, count == 4 ? 2 : Math.max(1, count));
     double heading = sections.size() > 1 ? HEADING : 0;
     double across = Math.floor((width + GAP) / columns);
     double half = Math.clamp(Math.floor((height - GAP) / 2 - heading), MIN_HEIGHT, MAX_HEIGHT);
-    double high = count <= columns ? Math.max(MIN_HEIGHT, Math.min(height - heading, across)) : half;
+    double high =
+        count <= columns ? Math.max(MIN_HEIGHT, Math.min(height - heading, across)) : half;
     Map<String, Rectangle2D> headings = new LinkedHashMap<>();
     Map<String, Rectangle2D> charts = new LinkedHashMap<>();
     double top = 0;
@@ -36,7 +41,10 @@ record ChartPlaces(Map<String, Rectangle2D> headings, Map<String, Rectangle2D> c
     List<String> keys = List.copyOf(sections.keySet());
     List<List<String>> shown =
         keys.stream()
-            .map(key -> heading > 0 && folded.contains(key) ? List.<String>of() : sections.getOrDefault(key, List.of()))
+            .map(key ->
+                heading > 0 && folded.contains(key)
+                    ? List.<String>of()
+                    : sections.getOrDefault(key, List.of()))
             .toList();
     for (int section = 0; section < keys.size(); section++) {
       List<String> names = shown.get(section);
@@ -46,15 +54,20 @@ record ChartPlaces(Map<String, Rectangle2D> headings, Map<String, Rectangle2D> c
         top = bottom + GAP;
       }
       if (heading > 0) {
-        headings.put(keys.get(section), new Rectangle2D(column * across, top, across - GAP, heading));
+        headings.put(
+            keys.get(section), new Rectangle2D(column * across, top, across - GAP, heading));
         bottom = Math.max(bottom, top + heading);
       }
       // The last section of a row takes the rest of its width.
-      boolean last = section + 1 == keys.size() || column + wide + shown.get(section + 1).size() > columns;
-      double each = last && wide < columns ? Math.floor((columns - column) * across / wide) : across;
+      boolean last =
+          section + 1 == keys.size() || column + wide + shown.get(section + 1).size() > columns;
+      double each =
+          last && wide < columns ? Math.floor((columns - column) * across / wide) : across;
       for (int i = 0; i < names.size(); i++) {
         double y = top + heading + Math.floorDiv(i, columns) * (high + GAP);
-        charts.put(names.get(i), new Rectangle2D(column * across + i % columns * each, y, each - GAP, high));
+        charts.put(
+            names.get(i),
+            new Rectangle2D(column * across + i % columns * each, y, each - GAP, high));
         bottom = Math.max(bottom, y + high);
       }
       column = last && !names.isEmpty() ? columns : column + wide;

@@ -52,17 +52,23 @@ final class ChartTools {
     search.setAccessibleText(search.getPromptText());
     search.textProperty().bindBidirectional(layout.search);
     axis.setId("compare-axis");
-    Buttons.fillOnShowing(axis, () -> axes(x -> {
-      layout.x.set(x);
-      layout.ownAxes.clear();
-    }));
+    Buttons.fillOnShowing(
+        axis,
+        () ->
+            axes(x -> {
+              layout.x.set(x);
+              layout.ownAxes.clear();
+            }));
     group.setId("compare-group");
     Buttons.fillOnShowing(group, this::groups);
     reset = Buttons.withId("compare-reset", texts.get("run.resetZoom"), this::resetZoom);
     reset.getStyleClass().add("tool");
     Nodes.setShown(reset, false);
     ChartFactory factory = new ChartFactory(context, common);
-    bar = factory.toolBar(LabelFactory.line(8, search, axis, group), List.of(factory.buttons().getFirst(), reset));
+    bar =
+        factory.toolBar(
+            LabelFactory.line(8, search, axis, group),
+            List.of(factory.buttons().getFirst(), reset));
     bar.getStyleClass().add("compare-tools");
   }
 
@@ -73,7 +79,12 @@ final class ChartTools {
   void show(MetricNames next) {
     names = next;
     axis.setText(texts.get("compare.axis", title(usable(layout.x.get()))));
-    group.setText(texts.get("compare.group", groupField().map(FieldTexts.of(context)::label).orElse(texts.get("compare.group.none"))));
+    group.setText(
+        texts.get(
+            "compare.group",
+            groupField()
+                .map(FieldTexts.of(context)::label)
+                .orElse(texts.get("compare.group.none"))));
   }
 
   /** The x axis of a metric's chart. */
@@ -83,7 +94,8 @@ final class ChartTools {
 
   /** A remembered choice may name a metric that only other runs have. */
   private String usable(String x) {
-    boolean known = x.startsWith(SeriesQuery.METRIC) && names.having(metricOf(x)).findAny().isPresent();
+    boolean known =
+        x.startsWith(SeriesQuery.METRIC) && names.having(metricOf(x)).findAny().isPresent();
     return known || x.equals(SeriesQuery.TIME) ? x : SeriesQuery.STEP;
   }
 
@@ -101,16 +113,22 @@ final class ChartTools {
 
   private SharedChartSettings settings(String x) {
     SharedChartSettings settings = new SharedChartSettings(title(x));
-    settings.axis().set(switch (x) {
-      case SeriesQuery.STEP -> Axis.ITERATION;
-      case SeriesQuery.TIME -> Axis.TIME;
-      default -> Axis.METRIC;
-    });
+    settings
+        .axis()
+        .set(
+            switch (x) {
+              case SeriesQuery.STEP -> Axis.ITERATION;
+              case SeriesQuery.TIME -> Axis.TIME;
+              default -> Axis.METRIC;
+            });
     settings.smoothing().bind(common.smoothing());
     settings.logarithmic().bind(common.logarithmic());
     settings.highlighted().bind(common.highlighted());
-    settings.zoom().subscribe((before, now) ->
-        Nodes.setShown(reset, byAxis.values().stream().anyMatch(it -> it.zoom().get() != null)));
+    settings
+        .zoom()
+        .subscribe((before, now) ->
+            Nodes.setShown(
+                reset, byAxis.values().stream().anyMatch(it -> it.zoom().get() != null)));
     return settings;
   }
 
@@ -127,7 +145,9 @@ final class ChartTools {
   }
 
   private String title(String x) {
-    return x.startsWith(SeriesQuery.METRIC) ? names.title(metricOf(x)) : texts.get("compare.axis." + x);
+    return x.startsWith(SeriesQuery.METRIC)
+        ? names.title(metricOf(x))
+        : texts.get("compare.axis." + x);
   }
 
   private static String metricOf(String x) {
@@ -135,11 +155,16 @@ final class ChartTools {
   }
 
   private List<MenuItem> groups() {
-    Stream<RunField> facts = Stream.of(Fact.PROJECT, Fact.MODEL, Fact.DATASET, Fact.TAGS, Fact.WORKER);
+    Stream<RunField> facts =
+        Stream.of(Fact.PROJECT, Fact.MODEL, Fact.DATASET, Fact.TAGS, Fact.WORKER);
     List<MenuItem> items = new ArrayList<>();
     items.add(Buttons.menuItem(texts.get("compare.group.none"), () -> layout.group.set("")));
-    Stream.concat(RunField.differing(names.runs()).stream(), facts.filter(it -> it.differsAmong(names.runs())))
-        .map(field -> Buttons.menuItem(FieldTexts.of(context).label(field), () -> layout.group.set(field.id())))
+    Stream.concat(
+            RunField.differing(names.runs()).stream(),
+            facts.filter(it -> it.differsAmong(names.runs())))
+        .map(field ->
+            Buttons.menuItem(
+                FieldTexts.of(context).label(field), () -> layout.group.set(field.id())))
         .forEach(items::add);
     return items;
   }

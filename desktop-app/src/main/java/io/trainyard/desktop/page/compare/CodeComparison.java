@@ -49,7 +49,10 @@ final class CodeComparison extends VBox {
       scripts = next;
       if (next.size() > 1) {
         left.run = next.contains(left.run) ? left.run : next.getFirst();
-        right.run = next.contains(right.run) ? right.run : next.get(next.getFirst().equals(left.run) ? 1 : 0);
+        right.run =
+            next.contains(right.run)
+                ? right.run
+                : next.get(next.getFirst().equals(left.run) ? 1 : 0);
         load();
       }
     }
@@ -62,15 +65,23 @@ final class CodeComparison extends VBox {
     selection.changed();
     context.start(
         selection.guard(
-            BackgroundTask.unlisted(one, progress -> List.of(RunCode.load(context.client(), one), RunCode.load(context.client(), other)))
+            BackgroundTask.unlisted(
+                    one,
+                    progress ->
+                        List.of(
+                            RunCode.load(context.client(), one),
+                            RunCode.load(context.client(), other)))
                 .onSuccess(both -> loaded(both.getFirst(), both.getLast()))
-                .onFailure(failure -> verdict.setText(FailureMessage.of(texts, failure).happened()))));
+                .onFailure(
+                    failure -> verdict.setText(FailureMessage.of(texts, failure).happened()))));
   }
 
   private void loaded(RunCode one, RunCode other) {
     verdict.setText(
         one.verdict(other).stream()
-            .map(key -> texts.get("compare.code." + key, one.commit().orElse(""), other.commit().orElse("")))
+            .map(key ->
+                texts.get(
+                    "compare.code." + key, one.commit().orElse(""), other.commit().orElse("")))
             .collect(Collectors.joining(" ")));
     left.show(one, other);
     right.show(other, one);
@@ -86,12 +97,18 @@ final class CodeComparison extends VBox {
     private Set<String> ofOther = Set.of();
 
     Column() {
-      Buttons.fillOnShowing(choice, () -> scripts.stream()
-          .map(entry -> Buttons.menuItem(entry.label(), () -> {
-            run = entry;
-            load();
-          }))
-          .toList());
+      Buttons.fillOnShowing(
+          choice,
+          () ->
+              scripts.stream()
+                  .map(entry ->
+                      Buttons.menuItem(
+                          entry.label(),
+                          () -> {
+                            run = entry;
+                            load();
+                          }))
+                  .toList());
       lines.setPlaceholder(empty);
       lines.getStyleClass().add("compare-diff");
       lines.accessibleTextProperty().bind(choice.textProperty());

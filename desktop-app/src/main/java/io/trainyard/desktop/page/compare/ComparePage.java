@@ -140,7 +140,8 @@ public final class ComparePage extends Page {
     layout.tab.subscribe((before, now) -> refresh());
     Stream.of(layout.search, layout.x, layout.group, layout.enlarged)
         .forEach(choice -> choice.subscribe((before, now) -> showCharts()));
-    Stream.<Observable>of(layout.ownAxes, layout.folded).forEach(choices -> choices.subscribe(this::showCharts));
+    Stream.<Observable>of(layout.ownAxes, layout.folded)
+        .forEach(choices -> choices.subscribe(this::showCharts));
   }
 
   private List<ComparedRun> runs() {
@@ -170,8 +171,12 @@ public final class ComparePage extends Page {
 
   private void refresh() {
     tabs.forEach((each, button) -> Nodes.setShown(button, offers(each)));
-    tab = Stream.of(Tab.values()).filter(it -> it.name().equals(layout.tab.get()) && offers(it)).findAny().orElse(Tab.CHARTS);
-    tabBar.select(tab.ordinal());
+    tab =
+        Stream.of(Tab.values())
+            .filter(it -> it.name().equals(layout.tab.get()) && offers(it))
+            .findAny()
+            .orElse(Tab.CHARTS);
+    tabBar.select(List.copyOf(tabs.keySet()).indexOf(tab));
     Node content =
         switch (tab) {
           case CHARTS -> runs().isEmpty() ? nothing : charts;
@@ -196,11 +201,13 @@ public final class ComparePage extends Page {
   }
 
   private void showCharts() {
-    List<RunView> charted = shows(Tab.CHARTS) ? runs().stream().map(ComparedRun::run).toList() : List.of();
+    List<RunView> charted =
+        shows(Tab.CHARTS) ? runs().stream().map(ComparedRun::run).toList() : List.of();
     MetricNames names = new MetricNames(texts, charted);
     tools.show(names);
     List<LegendEntry> entries =
-        tools.groupField()
+        tools
+            .groupField()
             .map(field -> LegendEntry.groups(runs(), field, FieldTexts.of(context)))
             .orElseGet(() -> LegendEntry.of(runs()));
     legend.show(entries);
@@ -210,7 +217,9 @@ public final class ComparePage extends Page {
   private void showMedia() {
     if (shows(Tab.MEDIA)) {
       Map<RunView, Color> colours = new LinkedHashMap<>();
-      scripts().forEach(it -> colours.put(it.run(), context.activeTheme().palette().series(it.colour())));
+      scripts()
+          .forEach(
+              it -> colours.put(it.run(), context.activeTheme().palette().series(it.colour())));
       media.refresh(colours);
     }
   }
@@ -237,7 +246,8 @@ public final class ComparePage extends Page {
   /** The scores of two versions of a dataset rest on different items. */
   private void showImprovement() {
     List<RunView> ended =
-        runs().stream().map(ComparedRun::run)
+        runs().stream()
+            .map(ComparedRun::run)
             .filter(run -> run.result() != null)
             .sorted(Comparator.comparing(RunView::submittedAt))
             .toList();

@@ -24,7 +24,8 @@ public final class CompareViewModel implements AutoCloseable {
   private static final String VIEW = "compare";
 
   private final PageContext context;
-  private final ReadOnlyObjectWrapper<List<ComparedRun>> runs = new ReadOnlyObjectWrapper<>(List.of());
+  private final ReadOnlyObjectWrapper<List<ComparedRun>> runs =
+      new ReadOnlyObjectWrapper<>(List.of());
   private final ReadOnlyObjectWrapper<@Nullable Comparison> comparison =
       new ReadOnlyObjectWrapper<>();
   private final ChangeListener<ClusterSnapshot> clusterListener =

@@ -73,7 +73,8 @@ final class MetricChartCard extends VBox implements AutoCloseable {
    * @param x as in a {@link SeriesQuery}
    * @param axes the choices for x
    */
-  MetricChartCard(ChartFactory factory, String name, String x, Button resize, Supplier<List<MenuItem>> axes) {
+  MetricChartCard(
+      ChartFactory factory, String name, String x, Button resize, Supplier<List<MenuItem>> axes) {
     this.context = factory.context();
     this.texts = context.texts();
     this.name = name;
@@ -98,18 +99,33 @@ final class MetricChartCard extends VBox implements AutoCloseable {
     MenuButton menu = new MenuButton();
     menu.setAccessibleText(texts.get("compare.more", name));
     menu.setTooltip(new Tooltip(menu.getAccessibleText()));
-    Buttons.fillOnShowing(menu, () -> List.of(
-        new Menu(texts.get("compare.axis.own"), null, axes.get().toArray(MenuItem[]::new)),
-        Buttons.menuItem(texts.get("compare.savePicture"), this::savePicture),
-        Buttons.menuItem(texts.get("compare.saveCsv"), this::saveCsv)));
+    Buttons.fillOnShowing(
+        menu,
+        () ->
+            List.of(
+                new Menu(texts.get("compare.axis.own"), null, axes.get().toArray(MenuItem[]::new)),
+                Buttons.menuItem(texts.get("compare.savePicture"), this::savePicture),
+                Buttons.menuItem(texts.get("compare.saveCsv"), this::saveCsv)));
     return menu;
   }
 
   private LiveChart.Config config() {
-    String hint = texts.get(curves.isLoaded() ? "compare.noValues" : "script.media.loading");
+    String hint = texts.get(curves.hasNoValues() ? "compare.noValues" : "script.media.loading");
     return names.isShare(name)
-        ? new LiveChart.Config(names.title(name), "", hint, ValueAxisRange.SHARE, new ScoreTexts(texts, ScoreMetric.ACCURACY)::value, false)
-        : new LiveChart.Config(names.title(name), "", hint, ValueAxisRange.FITTING, new ScriptTexts(texts)::value, true);
+        ? new LiveChart.Config(
+            names.title(name),
+            "",
+            hint,
+            ValueAxisRange.SHARE,
+            new ScoreTexts(texts, ScoreMetric.ACCURACY)::value,
+            false)
+        : new LiveChart.Config(
+            names.title(name),
+            "",
+            hint,
+            ValueAxisRange.FITTING,
+            new ScriptTexts(texts)::value,
+            true);
   }
 
   /** Call it each second, and when the runs or the size have changed. */
@@ -139,7 +155,8 @@ final class MetricChartCard extends VBox implements AutoCloseable {
   private void load() {
     AxisRange zoom = chart.settings().zoom().get();
     ChartFrame frame = chart.frame();
-    AxisRange shown = zoom == null || frame == null || frame.isEmpty() ? zoom : zoom.within(frame.fullRange());
+    AxisRange shown =
+        zoom == null || frame == null || frame.isEmpty() ? zoom : zoom.within(frame.fullRange());
     curves.load(names.having(name).toList(), shown, getWidth() - 100);
   }
 
@@ -162,11 +179,14 @@ final class MetricChartCard extends VBox implements AutoCloseable {
 
   private void savePicture() {
     var picture = SwingFXUtils.fromFXImage(picture(), null);
-    save("compare.savePicture", "png", file -> {
-      try (OutputStream out = Files.newOutputStream(file)) {
-        ImageIO.write(picture, "png", out);
-      }
-    });
+    save(
+        "compare.savePicture",
+        "png",
+        file -> {
+          try (OutputStream out = Files.newOutputStream(file)) {
+            ImageIO.write(picture, "png", out);
+          }
+        });
   }
 
   /** The chart in a size for documents, with its title and a legend. */

@@ -51,16 +51,22 @@ final class MetricCurves {
   /** Loads what is missing, has failed, or may have grown. */
   void load(List<RunView> runs, @Nullable AxisRange zoom, double pixels) {
     var now = runs.stream().<@Nullable MetricRange>map(run -> run.metrics().get(name)).toList();
-    boolean grown = !now.equals(ranges) || runs.stream().anyMatch(run -> run.state() == RunState.RUNNING);
+    boolean grown =
+        !now.equals(ranges) || runs.stream().anyMatch(run -> run.state() == RunState.RUNNING);
     ranges = now;
     List<String> ids = runs.stream().map(RunView::runId).toList();
     // In steps of 100, or each pixel by which the window grows would cause a request.
     int points = Math.clamp(Math.round(pixels / 50) * 100, 100, SeriesQuery.MAX_POINTS);
-    whole.send(ids.isEmpty() ? null : new SeriesQuery(ids, name, x, null, null, Math.min(points, MAX_WHOLE_POINTS)), grown);
+    whole.send(
+        ids.isEmpty()
+            ? null
+            : new SeriesQuery(ids, name, x, null, null, Math.min(points, MAX_WHOLE_POINTS)),
+        grown);
     detail.send(
         ids.isEmpty() || zoom == null
             ? null
-            : new SeriesQuery(ids, name, x, zoom.from(), zoom.to(), Math.max(points, MIN_DETAIL_POINTS)),
+            : new SeriesQuery(
+                ids, name, x, zoom.from(), zoom.to(), Math.max(points, MIN_DETAIL_POINTS)),
         grown);
   }
 
@@ -69,8 +75,8 @@ final class MetricCurves {
     return detail.wanted == null ? whole.wanted : detail.wanted;
   }
 
-  boolean isLoaded() {
-    return whole.answered;
+  boolean hasNoValues() {
+    return whole.answered && whole.byRun.values().stream().allMatch(it -> it.x().length == 0);
   }
 
   Optional<Exception> failure() {

@@ -21,13 +21,20 @@ record MetricNames(Translations texts, List<RunView> runs) {
   /** The keys of the titles of what Trainyard's own runs report. A script's names stay its own. */
   private static final Map<String, String> OWN =
       Map.of(
-          RunSeries.LOSS, "compare.figure.trainLoss",
-          RunSeries.VALIDATION_LOSS, "score.loss.validation",
-          RunSeries.VALIDATION_ACCURACY, "compare.validationScore",
-          RunSeries.VALIDATION_ERROR, "compare.validationScore",
-          RunSeries.SPEED, "compare.figure.speed",
-          "accuracy", "compare.figure.trainScore",
-          "learningRate", "compare.setting.learning_rate");
+          RunSeries.LOSS,
+          "compare.figure.trainLoss",
+          RunSeries.VALIDATION_LOSS,
+          "score.loss.validation",
+          RunSeries.VALIDATION_ACCURACY,
+          "compare.validationScore",
+          RunSeries.VALIDATION_ERROR,
+          "compare.validationScore",
+          RunSeries.SPEED,
+          "compare.figure.speed",
+          "accuracy",
+          "compare.figure.trainScore",
+          "learningRate",
+          "compare.setting.learning_rate");
 
   /** What tells how good a run is comes first, and what Trainyard has measured last. */
   List<String> all() {

@@ -59,7 +59,8 @@ record RunCode(ScriptSpec spec, List<String> changes) {
     }
     return job.folder().equals(otherJob.folder()) && commit().equals(other.commit())
         ? List.of("sameFolder")
-        : List.of(job.folder().equals(otherJob.folder()) ? "sameFolder" : "otherFolder", byGit(other));
+        : List.of(
+            job.folder().equals(otherJob.folder()) ? "sameFolder" : "otherFolder", byGit(other));
   }
 
   private String byGit(RunCode other) {

@@ -41,7 +41,9 @@ final class RunLegend extends HBox {
     this.viewModel = viewModel;
     this.highlighted = highlighted;
     ScrollPane scroll = Nodes.scrolling(chips);
-    scroll.prefHeightProperty().bind(chips.heightProperty().map(it -> Math.min(MAX_HEIGHT, it.doubleValue() + 2)));
+    scroll
+        .prefHeightProperty()
+        .bind(chips.heightProperty().map(it -> Math.min(MAX_HEIGHT, it.doubleValue() + 2)));
     scroll.setMinHeight(0);
     setHgrow(scroll, Priority.ALWAYS);
     setMinHeight(USE_PREF_SIZE);
@@ -80,7 +82,8 @@ final class RunLegend extends HBox {
     HBox chip = new HBox(open, remove);
     chip.getStyleClass().add("compare-chip");
     chip.hoverProperty().subscribe((before, now) -> highlighted.set(now ? entry.colour() : -1));
-    open.focusVisibleProperty().subscribe((before, now) -> highlighted.set(now ? entry.colour() : -1));
+    open.focusVisibleProperty()
+        .subscribe((before, now) -> highlighted.set(now ? entry.colour() : -1));
     return chip;
   }
 
@@ -92,12 +95,14 @@ final class RunLegend extends HBox {
 
   private void offer() {
     String typed = add.getText().strip().toLowerCase(Locale.ROOT);
-    offers.getItems().setAll(
-        viewModel.addableRuns().stream()
-            .filter(run -> RunTexts.name(run).toLowerCase(Locale.ROOT).contains(typed))
-            .limit(MAX_OFFERED)
-            .map(run -> Buttons.menuItem(RunTexts.name(run), () -> choose(run)))
-            .toList());
+    offers
+        .getItems()
+        .setAll(
+            viewModel.addableRuns().stream()
+                .filter(run -> RunTexts.name(run).toLowerCase(Locale.ROOT).contains(typed))
+                .limit(MAX_OFFERED)
+                .map(run -> Buttons.menuItem(RunTexts.name(run), () -> choose(run)))
+                .toList());
     if (offers.getItems().isEmpty()) {
       boolean full = viewModel.runs().get().size() >= Comparison.MAX_RUNS;
       String why = context.texts().get(full ? "compare.full" : "compare.none", Comparison.MAX_RUNS);

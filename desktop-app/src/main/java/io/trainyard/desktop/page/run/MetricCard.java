@@ -91,10 +91,10 @@ final class MetricCard implements AutoCloseable {
 
   void refresh(boolean active) {
     chart.setActive(active && group != null);
-    repeats.setVisible(
-        shown.values().stream().anyMatch(curves::goesBack));
+    repeats.setVisible(shown.values().stream().anyMatch(curves::goesBack));
     for (ChartSeries curve : List.copyOf(series.values())) {
-      if (!curve.smoothed() && Objects.requireNonNull(shown.get(curve.name())).size() >= MIN_SMOOTHED) {
+      if (!curve.smoothed()
+          && Objects.requireNonNull(shown.get(curve.name())).size() >= MIN_SMOOTHED) {
         series.put(
             curve.name(),
             new ChartSeries(

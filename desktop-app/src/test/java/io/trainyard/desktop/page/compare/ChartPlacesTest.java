@@ -15,11 +15,15 @@ import org.junit.jupiter.api.Test;
 class ChartPlacesTest {
   @Test
   void putsSmallSectionsIntoOneRow() {
-    var sections = new TreeMap<>(Map.of("train", List.of("train/a"), "val", List.of("val/a", "val/b")));
+    var sections =
+        new TreeMap<>(Map.of("train", List.of("train/a"), "val", List.of("val/a", "val/b")));
 
     ChartPlaces places = ChartPlaces.of(sections, Set.of(), 1_100, 580);
 
-    assertThat(places.charts().values()).hasSize(3).extracting(Rectangle2D::getMinY).containsOnly(26.0);
+    assertThat(places.charts().values())
+        .hasSize(3)
+        .extracting(Rectangle2D::getMinY)
+        .containsOnly(26.0);
   }
 
   @Test
@@ -28,7 +32,9 @@ class ChartPlacesTest {
     for (int round = 0; round < 200; round++) {
       Map<String, List<String>> sections = new TreeMap<>();
       for (String section : List.of("a", "b", "c", "d")) {
-        sections.put(section, IntStream.rangeClosed(0, random.nextInt(7)).mapToObj(i -> section + i).toList());
+        sections.put(
+            section,
+            IntStream.rangeClosed(0, random.nextInt(7)).mapToObj(i -> section + i).toList());
       }
       double width = 400 + random.nextInt(1_600);
 

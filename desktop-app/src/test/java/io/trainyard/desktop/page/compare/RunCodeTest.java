@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 
 class RunCodeTest {
   private static RunCode code(@Nullable String commit, @Nullable String folder, String... changes) {
-    ScriptJob job = folder == null ? null : new ScriptJob(folder.repeat(64), null, 0, null, null, null);
-    return new RunCode(new ScriptSpec(List.of("train.py"), null, commit, job, null), List.of(changes));
+    ScriptJob job =
+        folder == null ? null : new ScriptJob(folder.repeat(64), null, 0, null, null, null);
+    return new RunCode(
+        new ScriptSpec(List.of("train.py"), null, commit, job, null), List.of(changes));
   }
 
   @Test
@@ -25,7 +27,8 @@ class RunCodeTest {
 
     assertThat(changed.verdict(code("aaaaaaa", null))).containsExactly("otherChanges");
     assertThat(changed.verdict(changed)).containsExactly("sameChanges");
-    assertThat(code("aaaaaaa", null).verdict(code("aaaaaaa-dirty", null))).containsExactly("unknownChanges");
+    assertThat(code("aaaaaaa", null).verdict(code("aaaaaaa-dirty", null)))
+        .containsExactly("unknownChanges");
   }
 
   @Test

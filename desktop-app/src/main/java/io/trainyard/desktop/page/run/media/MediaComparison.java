@@ -49,7 +49,9 @@ public final class MediaComparison extends VBox {
     super(GAP);
     this.context = context;
     this.texts = context.texts();
-    Buttons.fillOnShowing(names, () -> allNames().stream().map(it -> Buttons.menuItem(it, () -> choose(it))).toList());
+    Buttons.fillOnShowing(
+        names,
+        () -> allNames().stream().map(it -> Buttons.menuItem(it, () -> choose(it))).toList());
     slider.setAccessibleText(texts.get("chart.axis.step"));
     slider.setBlockIncrement(1);
     slider.setPrefWidth(360);
@@ -91,7 +93,13 @@ public final class MediaComparison extends VBox {
   private void choose(String next) {
     boolean newest = !next.equals(name) || slider.getValue() >= slider.getMax();
     name = next;
-    steps = byRun.values().stream().flatMap(card -> card.series().stream()).flatMap(it -> it.steps().stream()).distinct().sorted().toList();
+    steps =
+        byRun.values().stream()
+            .flatMap(card -> card.series().stream())
+            .flatMap(it -> it.steps().stream())
+            .distinct()
+            .sorted()
+            .toList();
     names.setText(steps.isEmpty() ? "" : next);
     slider.setMax(Math.max(0, steps.size() - 1));
     slider.setValue(newest ? slider.getMax() : slider.getValue());
@@ -99,7 +107,10 @@ public final class MediaComparison extends VBox {
   }
 
   private void showStep() {
-    long step = steps.isEmpty() ? 0 : steps.get(Math.min(steps.size() - 1, (int) Math.round(slider.getValue())));
+    long step =
+        steps.isEmpty()
+            ? 0
+            : steps.get(Math.min(steps.size() - 1, (int) Math.round(slider.getValue())));
     stepText.setText(stepText(step));
     byRun.values().forEach(card -> card.show(step));
   }
@@ -113,7 +124,8 @@ public final class MediaComparison extends VBox {
     int count = Math.max(1, byRun.size());
     int rows = Math.ceilDiv(count, Math.max(1, (int) (width / (MIN_CARD_WIDTH + GAP))));
     double across = Math.floor((width + GAP) / Math.ceilDiv(count, rows)) - GAP;
-    double high = Math.max(MIN_CARD_HEIGHT, Math.floor((scroll.getHeight() + GAP) / rows) - GAP - 2);
+    double high =
+        Math.max(MIN_CARD_HEIGHT, Math.floor((scroll.getHeight() + GAP) / rows) - GAP - 2);
     byRun.values().forEach(it -> it.card.setPrefSize(across, high));
   }
 
@@ -132,7 +144,9 @@ public final class MediaComparison extends VBox {
       step.setMinWidth(USE_PREF_SIZE);
       nothing.visibleProperty().bind(content.visibleProperty().not());
       card.body(new StackPane(content, nothing));
-      viewModel.content().subscribe(now -> content.getChildren().setAll(now.map(nodes::of).stream().toList()));
+      viewModel
+          .content()
+          .subscribe(now -> content.getChildren().setAll(now.map(nodes::of).stream().toList()));
     }
 
     Optional<Series> series() {
@@ -142,8 +156,12 @@ public final class MediaComparison extends VBox {
     /** Shows the latest step that is not after this one. */
     void show(long wanted) {
       Optional<Series> series = series();
-      int reached = (int) series.stream().flatMap(it -> it.steps().stream()).filter(it -> it <= wanted).count();
-      series.filter(it -> reached > 0).ifPresent(it -> viewModel.choose(new MediaViewModel.Choice(it, reached - 1)));
+      int reached =
+          (int)
+              series.stream().flatMap(it -> it.steps().stream()).filter(it -> it <= wanted).count();
+      series
+          .filter(it -> reached > 0)
+          .ifPresent(it -> viewModel.choose(new MediaViewModel.Choice(it, reached - 1)));
       step.setText(reached == 0 ? "" : stepText(series.orElseThrow().steps().get(reached - 1)));
       content.setVisible(reached > 0);
       viewModel.setSeen(reached > 0);
