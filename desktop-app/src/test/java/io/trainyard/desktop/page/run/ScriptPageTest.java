@@ -156,7 +156,7 @@ class ScriptPageTest {
             RunState.SUCCEEDED,
             json -> {
               json.withArray("/script/files")
-                  .addPOJO(new ScriptFile("out/best.pt", hash, weights.length));
+                  .addPOJO(new ScriptFile("out/best.pt", hash, weights.length, null));
             });
 
     onPage(
@@ -184,7 +184,7 @@ class ScriptPageTest {
                 RunState.RUNNING,
                 json ->
                     json.withArray("/script/files")
-                        .addPOJO(new ScriptFile("out/a.pt", versions.next(), 3))));
+                        .addPOJO(new ScriptFile("out/a.pt", versions.next(), 3, null))));
     Files.createDirectory(folder.resolve("train"));
 
     window

@@ -24,10 +24,6 @@ public record ScriptFile(String name, String id, long bytes, @Nullable Long modi
         id.matches("[0-9a-f]{64}") && bytes >= 0, "id", "A file needs a hash and a size.");
   }
 
-  public ScriptFile(String name, String id, long bytes) {
-    this(name, id, bytes, null);
-  }
-
   /** Whether Trainyard has written it to describe the run, so that it is no result. */
   public boolean describesRun() {
     return name.equals(CHANGES) || name.equals("trainyard/packages.txt");

@@ -187,7 +187,7 @@ public final class AllEventsJournal {
         new ScriptEvent.ScriptResumed(
             "script",
             (ScriptRunSpec) RunScenario.script("script", null).spec(),
-            List.of(new ScriptFile("weights.pt", "f".repeat(64), 100)),
+            List.of(new ScriptFile("weights.pt", "f".repeat(64), 100, null)),
             new Resumption(1, 0, 1, new Resumption.Steps(-1, 7), List.of(), List.of("key")),
             List.of()),
         RunScenario.end("script", RunState.SUCCEEDED, 0));

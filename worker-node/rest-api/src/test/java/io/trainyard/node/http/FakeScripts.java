@@ -58,7 +58,7 @@ record FakeScripts(FakeBackend backend) implements Scripts {
 
   @Override
   public ScriptFile file(String runId, @Nullable Integer attempt, String name) {
-    return new ScriptFile(name, "0".repeat(64), 1);
+    return new ScriptFile(name, "0".repeat(64), 1, null);
   }
 
   @Override

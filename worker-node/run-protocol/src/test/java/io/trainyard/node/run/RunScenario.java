@@ -81,7 +81,8 @@ public final class RunScenario {
   }
 
   public static ScriptEvent file(String runId, String name, String id, long bytes) {
-    return new ScriptEvent.ScriptUpdated(runId, null, new ScriptFile(name, id, bytes), null, null);
+    return new ScriptEvent.ScriptUpdated(
+        runId, null, new ScriptFile(name, id, bytes, null), null, null);
   }
 
   public static ScriptEvent end(String runId, RunState state, int exitCode) {

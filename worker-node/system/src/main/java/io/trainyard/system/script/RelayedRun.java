@@ -114,7 +114,7 @@ final class RelayedRun {
       }
       reader.read(content);
       spool.addFile(name, content);
-      return new ScriptFile(name, HexFormat.of().formatHex(hash.digest()), bytes);
+      return new ScriptFile(name, HexFormat.of().formatHex(hash.digest()), bytes, null);
     } catch (IOException e) {
       PatientFiles.delete(content);
       throw new TrainyardException(

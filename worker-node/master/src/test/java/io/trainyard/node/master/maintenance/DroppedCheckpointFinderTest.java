@@ -134,7 +134,7 @@ class DroppedCheckpointFinderTest {
 
   @Test
   void keepsTheFileOfAnEarlierAttemptAndFindsARemovedOne() {
-    ScriptFile first = new ScriptFile("last.pt", "1".repeat(64), 1);
+    ScriptFile first = new ScriptFile("last.pt", "1".repeat(64), 1, null);
     var steps = new Resumption.Steps(-1, -1);
     var earlier = new Resumption.Earlier(1, List.of(first), steps, List.of());
     scenario.tracked("s");
