@@ -18,6 +18,11 @@ public interface ModelItems {
     return Optional.empty();
   }
 
+  /** Whether its input starts with a row of the dataset. */
+  default boolean startsWithRow() {
+    return false;
+  }
+
   /** The heading for a column that the master puts before its answers for a file. */
   default String heading(Translations texts, String column) {
     return column;

@@ -39,6 +39,11 @@ public record TableItems(TablePreparation table) implements ModelItems {
   }
 
   @Override
+  public boolean startsWithRow() {
+    return true;
+  }
+
+  @Override
   public Parts parts() {
     return table.texts().isEmpty() ? Parts.NONE : Parts.WORDS;
   }

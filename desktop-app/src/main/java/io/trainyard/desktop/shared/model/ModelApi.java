@@ -3,7 +3,6 @@ package io.trainyard.desktop.shared.model;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TransferProgress;
-import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -23,6 +22,7 @@ import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.desktop.cluster.ClusterConnection;
+import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.kind.forecast.ForecastItems;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,7 +104,7 @@ public class ModelApi {
   ModelDetails details(String runId) {
     ModelInputs inputs = models().inputs(runId);
     RunView run = connection.client().runs().find(runId);
-    String table = inputs.preparation() instanceof TablePreparation ? run.datasetId() : null;
+    String table = KindViews.itemsOf(inputs.preparation()).startsWithRow() ? run.datasetId() : null;
     return new ModelDetails(
         inputs,
         run.result() == null ? List.of() : classes(runId),

@@ -80,7 +80,7 @@ class TryPaneTest {
     TryPane pane = WindowThread.get(() -> pane(Language.ENGLISH));
 
     assertThat(pane.lookup(".drawing-card")).isNull();
-    assertThat(after(pane, () -> {})).contains("A row of your table", "survived: 7");
+    assertThat(after(pane, () -> {})).contains("An invented row", "survived: 7");
   }
 
   @Test
