@@ -6,6 +6,7 @@ import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.run.MultiRunCommand;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.RunsClient;
+import io.trainyard.client.http.Timer;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -99,8 +100,7 @@ public final class ResumeCommand extends MultiRunCommand {
 
   /** The master refuses only for as long as the worker of the last attempt may send files. */
   private static RunView resume(
-      RunsClient runs, String runId, ResumeRequest request, ScriptMessages messages)
-      throws InterruptedException {
+      RunsClient runs, String runId, ResumeRequest request, ScriptMessages messages) {
     for (boolean first = true; ; first = false) {
       try {
         return runs.resume(runId, request);
@@ -111,7 +111,7 @@ public final class ResumeCommand extends MultiRunCommand {
         } else if (first) {
           messages.say("Waiting for the last files of the earlier attempt ...");
         }
-        Thread.sleep(PAUSE);
+        Timer.ofThisMachine().after(PAUSE).join();
       }
     }
   }
