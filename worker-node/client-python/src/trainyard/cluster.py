@@ -163,7 +163,7 @@ class Cluster:
             raise ValueError("Give either maximize or minimize, with the name of a metric.")
         details = (self.run(run) if isinstance(run, str) else run).details()
         goal = {"metric": maximize or minimize, "maximize": minimize is None, "values": epochs}
-        script = {"script": script_of(details, space, command), "name": name}
+        script: Json = {"script": script_of(details, space, command), "name": name}
         body = {
             "script": {"script": script, "from": details["runId"], "goal": goal, "seed": seed},
             "space": {key: text_of(values) for key, values in space.items()},
