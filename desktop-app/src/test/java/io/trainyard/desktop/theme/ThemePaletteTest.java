@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.paint.Color;
 import org.junit.jupiter.api.Test;
@@ -45,10 +46,9 @@ class ThemePaletteTest {
   }
 
   @Test
-  void coloursRepeatAfterTheTenthRun() {
-    ThemePalette palette = ThemePalette.of(Theme.DARK);
-
-    assertThat(palette.series(10)).isEqualTo(palette.series(0));
+  void eachOfFiftyRunsHasItsOwnColour() {
+    assertThat(IntStream.range(0, 50).mapToObj(ThemePalette.of(Theme.DARK)::series))
+        .doesNotHaveDuplicates();
   }
 
   private static void assertReadable(ThemePalette palette, String text, String ground) {

@@ -14,7 +14,7 @@ import javafx.collections.ObservableSet;
 
 /** How the user has arranged Compare. It is saved in desktop.json. Use it on the JavaFX thread. */
 final class CompareLayout {
-  private static final String VIEW = "compare.layout";
+  private static final String VIEW = "compareLayout";
 
   final StringProperty tab = new SimpleStringProperty("");
   final StringProperty search = new SimpleStringProperty("");
