@@ -350,3 +350,20 @@ def test_init_continues_a_run_and_the_replaced_points_stay_readable(cluster, cap
     assert "A new run begins instead of no-such-run" in capsys.readouterr().err
     with pytest.raises(trainyard.TrainyardError, match="run --resume"):
         stored.resume()
+
+
+def test_init_first_ends_the_run_of_a_killed_script_and_keeps_its_project(cluster):
+    killed = """
+import os, time, trainyard
+run = trainyard.init("killed-part", project="chosen")
+while run.id is None:
+    time.sleep(0.01)
+print(run.id, flush=True)
+os._exit(1)
+"""
+    result = subprocess.run([sys.executable, "-c", killed], capture_output=True, text=True)
+    with trainyard.init(resume="killed-part", patience=60) as second:
+        second.log({"loss": 1})
+
+    assert second.id == result.stdout.strip()
+    assert list(cluster.runs(project="chosen").name) == ["killed-part"]

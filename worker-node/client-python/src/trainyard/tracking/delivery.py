@@ -32,6 +32,7 @@ class Delivery:
         self._connect = connect
         self._messages = messages
         self.sender = Sender(spool, messages, self._hear)
+        self._resumes = "resume" in (spool.read("begin") or {})
         self.cancelled = False
         self._contact = time.monotonic()
         self._refused = self._upload_fails = False
@@ -106,6 +107,9 @@ class Delivery:
                     pause = min(2 * pause, _LONGEST_PAUSE_SECONDS)
 
     def _report(self, rest: Rest) -> bool:
+        if self._resumes and not self._begun.is_set():
+            # The run must have its end, and takes nothing from its earlier attempt afterwards.
+            self._deliver_abandoned(rest)
         more = self.sender.report(rest)
         if not self._begun.is_set():
             self._messages.say(f"This is run {self.sender.run.get('name') or self.id}.")
@@ -146,15 +150,20 @@ class Delivery:
         self._remove_stale()
         self._begun.wait()
         with closing(self._connect()) as rest:
-            for spool in Spool.abandoned(self._spools):
-                try:
-                    self._deliver(spool, rest)
-                except Exception as error:
-                    if isinstance(error, TrainyardError) and error.code == "IDEMPOTENCY_CONFLICT":
-                        # Its run was removed, or has been resumed again.
-                        spool.remove()
-                    else:
-                        self._messages.say(f"An earlier run stays in {spool.folder}: {error}")
+            self._deliver_abandoned(rest)
+
+    def _deliver_abandoned(self, rest: Rest) -> None:
+        for spool in Spool.abandoned(self._spools):
+            try:
+                self._deliver(spool, rest)
+            except Exception as error:
+                if isinstance(error, TrainyardError) and error.code == "IDEMPOTENCY_CONFLICT":
+                    # Its run was removed, or has been resumed again.
+                    spool.remove()
+                elif isinstance(error, TrainyardError) and is_passing(error) and self.id is None:
+                    raise
+                else:
+                    self._messages.say(f"An earlier run stays in {spool.folder}: {error}")
 
     def _remove_stale(self) -> None:
         """Nobody can send a spool in the temporary folder once its script is gone."""

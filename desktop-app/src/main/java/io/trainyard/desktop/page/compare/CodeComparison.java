@@ -50,7 +50,7 @@ final class CodeComparison extends VBox {
       if (next.size() > 1) {
         left.run = next.contains(left.run) ? left.run : next.getFirst();
         right.run =
-            next.contains(right.run)
+            next.contains(right.run) && !left.run.equals(right.run)
                 ? right.run
                 : next.get(next.getFirst().equals(left.run) ? 1 : 0);
         load();

@@ -118,14 +118,12 @@ public final class ResumeDialog {
   private String describe(Start chosen) {
     List<String> names =
         chosen.files().stream().filter(file -> !file.describesRun()).map(ScriptFile::name).toList();
-    boolean dropsOldest =
-        chosen.attempt() == null && script.earlier().size() == Resumption.MAX_EARLIER;
+    Optional<Resumption.Earlier> dropped =
+        Resumption.pushedOut(script.earlier(), script.files(), chosen.attempt());
     return (names.isEmpty()
             ? texts.get("script.resume.noFiles")
             : ScriptViewModel.some(names, MAX_NAMED))
-        + (dropsOldest
-            ? "\n" + texts.get("script.resume.drops", script.earlier().getFirst().attempt())
-            : "");
+        + dropped.map(it -> "\n" + texts.get("script.resume.drops", it.attempt())).orElse("");
   }
 
   private void resume() {

@@ -57,6 +57,10 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     }
     ScriptLaunch launch = new ScriptLaunch(command, FOLDER, withHooks(variables), echo.join());
     byte[] diff = changes.join().orElse(null);
+    if (resume != null) {
+      // The run must have its end, and takes nothing from its earlier attempt after the resume.
+      deliverEarlier(spools(), null);
+    }
     ScriptRun run =
         resume == null
             ? ScriptRun.begin(context::client, request, messages)
@@ -136,12 +140,12 @@ record LocalScript(CommandContext context, boolean json, ScriptMessages messages
     }
   }
 
-  private void deliverEarlier(Path spools, Path own) {
+  private void deliverEarlier(Path spools, @Nullable Path own) {
     for (File spool : Objects.requireNonNullElse(spools.toFile().listFiles(), new File[0])) {
       var earlier = new ScriptMessages(context.terminal(), "An earlier run: ");
       try {
         ScriptRun run =
-            own.toFile().equals(spool)
+            spool.toPath().equals(own)
                 ? null
                 : ScriptRun.savedIn(spool.toPath(), context::client, earlier).orElse(null);
         if (run != null && ScriptHost.deliver(spool.toPath(), run, PATIENCE)) {

@@ -1,6 +1,11 @@
 package io.trainyard.contract.script;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The latest resume of a script, and what it has kept of the earlier attempts.
@@ -43,6 +48,37 @@ public record Resumption(
       files = List.copyOf(files);
       setAside = List.copyOf(setAside);
     }
+  }
+
+  /**
+   * An attempt that has changed no file adds no entry, or a few mistyped resumes would push the
+   * good checkpoint out.
+   */
+  public static List<Earlier> kept(List<Earlier> earlier, Earlier now, @Nullable Integer from) {
+    List<Earlier> all = new ArrayList<>(earlier);
+    pushedOut(earlier, now.files(), from).ifPresent(all::remove);
+    if (areNew(now.files(), earlier)) {
+      all.add(now);
+    }
+    return all;
+  }
+
+  /** Returns the oldest entry if these files need its place, but never the one to resume from. */
+  public static Optional<Earlier> pushedOut(
+      List<Earlier> earlier, List<ScriptFile> files, @Nullable Integer from) {
+    return earlier.size() < MAX_EARLIER || !areNew(files, earlier)
+        ? Optional.empty()
+        : earlier.stream().filter(it -> from == null || it.attempt() != from).findFirst();
+  }
+
+  private static boolean areNew(List<ScriptFile> files, List<Earlier> earlier) {
+    return earlier.stream().noneMatch(it -> results(it.files()).equals(results(files)));
+  }
+
+  private static Map<String, String> results(List<ScriptFile> files) {
+    return files.stream()
+        .filter(file -> !file.describesRun())
+        .collect(Collectors.toMap(ScriptFile::name, ScriptFile::id));
   }
 
   Resumption withoutEarlier() {

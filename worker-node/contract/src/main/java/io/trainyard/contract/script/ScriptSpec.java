@@ -68,6 +68,10 @@ public record ScriptSpec(
     return new ScriptSpec(command, other, commit, job, project);
   }
 
+  public ScriptSpec withProject(@Nullable String other) {
+    return new ScriptSpec(command, computer, commit, job, other);
+  }
+
   public ScriptSpec withJob(@Nullable ScriptJob other) {
     return new ScriptSpec(command, computer, commit, other, project);
   }

@@ -57,8 +57,16 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
           if (!now.isTracked() || script.job() != null) {
             throw refusal(now, "A queued script goes on with `trainyard resume %s`.");
           }
-          return new Wanted(script.masked(), 0, null);
+          return new Wanted(script.withProject(now.spec().asScript().orElseThrow().project()).masked(), 0, null);
         });
+  }
+
+  /** A resumed run that waits in the queue still has the number of its earlier attempt. */
+  static boolean mayReport(Run run, @Nullable Integer attempt) {
+    Resumption resumed = run.resumed();
+    return attempt == null
+        ? resumed == null
+        : attempt == run.attemptNumber() && (resumed == null || attempt > resumed.afterAttempt());
   }
 
   private Wanted withArguments(Run run, ResumeRequest request) {
@@ -156,39 +164,20 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
             wanted.addedArguments(),
             reached.sequence(),
             start.steps(),
-            kept(script.earlier(), now, start),
+            Resumption.kept(script.earlier(), now, from),
             keys.subList(Math.max(0, keys.size() - MAX_KEYS), keys.size()));
     RunSpec spec = run.spec();
     return new ScriptEvent.ScriptResumed(
         run.id(),
         new ScriptRunSpec(wanted.script(), spec.name(), spec.tags(), spec.submittedBy()),
-        start.files(),
+        // The user's folder may have changed since, and sends its own changes.
+        start.files().stream()
+            .filter(file -> !(run.isTracked() && file.name().equals(ScriptFile.CHANGES)))
+            .toList(),
         resumption,
         Stream.concat(
                 start.setAside().stream(), IntStream.rangeClosed(start.attempt() + 1, last).boxed())
             .toList());
-  }
-
-  /**
-   * An attempt that has changed no file adds no entry, or a few mistyped resumes would push the
-   * good checkpoint out. The entry that is needed now stays.
-   */
-  private static List<Resumption.Earlier> kept(
-      List<Resumption.Earlier> earlier, Resumption.Earlier now, Resumption.Earlier start) {
-    List<Resumption.Earlier> all = new ArrayList<>(earlier);
-    if (all.stream().noneMatch(it -> results(it).equals(results(now)))) {
-      all.add(now);
-    }
-    if (all.size() > Resumption.MAX_EARLIER) {
-      all.remove(all.getFirst().equals(start) ? 1 : 0);
-    }
-    return all;
-  }
-
-  private static Map<String, String> results(Resumption.Earlier attempt) {
-    return attempt.files().stream()
-        .filter(file -> !file.describesRun())
-        .collect(Collectors.toMap(ScriptFile::name, ScriptFile::id));
   }
 
   private static List<Integer> setAside(Run run) {
@@ -204,7 +193,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
 
   /** The warning for a resumed script that has not loaded its checkpoint. */
   static String startedOver(Run run, String metric) {
-    List<Resumption.Earlier> earlier = Objects.requireNonNull(run.script()).earlier();
+    List<Resumption.Earlier> earlier = Objects.requireNonNull(run.script()).earlier().stream().filter(it -> !setAside(run).contains(it.attempt())).toList();
     String remedy =
         run.isTracked() || earlier.isEmpty()
             ? "The earlier points stay stored: metrics(attempt=N) returns them in Python."

@@ -293,7 +293,7 @@ public record ScriptService(
     String runId = sender.runId();
     Run run = script(runId);
     Integer attempt = sender.attempt();
-    if (attempt == null ? run.resumed() != null : attempt != run.attemptNumber()) {
+    if (!ScriptResumes.mayReport(run, attempt)) {
       throw new TrainyardException(
           ErrorCode.ILLEGAL_TRANSITION,
           "Run " + runId + " has been resumed, and takes nothing more from other attempts.");

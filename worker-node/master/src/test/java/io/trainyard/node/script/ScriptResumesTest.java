@@ -122,6 +122,29 @@ class ScriptResumesTest {
   }
 
   @Test
+  void theWayBackNeverLeadsToAnAttemptThatWasSetAside() {
+    log(1, 100);
+    failWith("1");
+    resume(null);
+    failWith("2");
+    resume(1);
+
+    assertThat(ScriptResumes.startedOver(run(), "loss")).contains("--from-attempt 1");
+  }
+
+  @Test
+  void anEarlierAttemptCannotReportWhileTheRunWaitsInTheQueue() {
+    failWith("1");
+    resume(null);
+    assertThat(ScriptResumes.mayReport(run(), 2)).isTrue();
+    failWith("2");
+
+    resumes.queue(run(), new ResumeRequest(null, null), "bob", null);
+
+    assertThat(ScriptResumes.mayReport(run(), 2)).isFalse();
+  }
+
+  @Test
   void anAttemptThatWasSetAsideCanComeBack() {
     failWith("1");
     resume(null);

@@ -13,7 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.stream.Collectors;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,7 @@ final class FileSnapshots {
   private final Map<String, WrittenFiles.Entry> taken = new ConcurrentHashMap<>();
   private final Map<String, Long> stored = new ConcurrentHashMap<>();
   private final Set<String> refused = new HashSet<>();
+  private final Map<WrittenFiles.Entry, Integer> refusals = new HashMap<>();
   private final Set<String> restored = new HashSet<>();
   private final ScriptWorkspace workspace;
   private final ResultSink sink;
@@ -77,7 +82,8 @@ final class FileSnapshots {
       stop(rounds);
     }
     try {
-      List<String> deleted = outdated(written().keySet(), /* all= */ true);
+      Map<String, WrittenFiles.Entry> written = written();
+      List<String> deleted = outdated(written.keySet(), written, /* all= */ true);
       boolean succeeded = Objects.equals(end.exitCode(), 0);
       new StoredCopies(stored, deleted, succeeded).saveIn(workspace);
     } catch (IOException e) {
@@ -123,8 +129,17 @@ final class FileSnapshots {
         complete &= !ScriptResults.isWeights(name);
       }
     }
-    if (complete && ended.getCount() > 0) {
-      for (String name : outdated(chosen.keySet(), /* all= */ false)) {
+    refusals.keySet().retainAll(chosen.values());
+    List<String> outdated = outdated(chosen.keySet(), taken, /* all= */ false);
+    if (!complete) {
+      // The weights that wait may be the successor of these.
+      outdated.stream()
+          .filter(ScriptResults::isWeights)
+          .max(Comparator.comparingLong(this::changedNanos))
+          .ifPresent(outdated::remove);
+    }
+    if (ended.getCount() > 0) {
+      for (String name : outdated) {
         sink.removeFile(name);
         stored.remove(name);
         taken.remove(name);
@@ -148,15 +163,28 @@ final class FileSnapshots {
    * Returns the stored files that the run can do without. A script may delete its checkpoint before
    * it writes the next, so weights go only if there are newer ones.
    *
+   * @param successors the files that the run has or gets
    * @param all whether these are all written files; otherwise, earlier snapshots make room for them
    */
-  private List<String> outdated(Set<String> current, boolean all) {
-    boolean newWeights = current.stream().anyMatch(ScriptResults::isWeights);
+  private List<String> outdated(
+      Set<String> current, Map<String, WrittenFiles.Entry> successors, boolean all) {
+    long newest =
+        successors.entrySet().stream()
+            .filter(file -> ScriptResults.isWeights(file.getKey()))
+            .mapToLong(file -> file.getValue().changedNanos())
+            .max()
+            .orElse(Long.MIN_VALUE);
     return stored.keySet().stream()
         .filter(name -> !current.contains(name) && !sink.isSaved(name))
         .filter(name -> isDeleted(name) || !(all || restored.contains(name)))
-        .filter(name -> newWeights || !ScriptResults.isWeights(name))
-        .toList();
+        .filter(name -> !ScriptResults.isWeights(name) || changedNanos(name) < newest)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /** A restored file is older than all that this attempt has written. */
+  private long changedNanos(String name) {
+    WrittenFiles.Entry file = taken.get(name);
+    return file == null ? Long.MIN_VALUE : file.changedNanos();
   }
 
   private boolean isDeleted(String name) {
@@ -164,6 +192,11 @@ final class FileSnapshots {
   }
 
   private boolean store(String name, WrittenFiles.Entry listed) throws IOException {
+    // The storage may get room again, but each try uploads the file, so the pauses double.
+    Integer rounds = refusals.computeIfPresent(listed, (_, earlier) -> earlier + 1);
+    if (rounds != null && Integer.bitCount(rounds) != 1) {
+      return false;
+    }
     Path copy = workspace.state().resolve("snapshot");
     long free = Files.getFileStore(workspace.state()).getUsableSpace();
     if (ended.getCount() == 0 || free - listed.bytes() < ScriptWorkspaces.MIN_FREE_BYTES / 2) {
@@ -184,6 +217,7 @@ final class FileSnapshots {
       } else if (refused.add(e.code().name())) {
         say.accept(name + " is not stored while the script runs: " + e.getMessage());
       }
+      refusals.putIfAbsent(listed, 1);
       return false;
     } finally {
       Files.deleteIfExists(copy);

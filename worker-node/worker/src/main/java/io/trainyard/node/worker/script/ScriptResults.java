@@ -31,7 +31,7 @@ final class ScriptResults {
   private static final String FOLDER = "script/";
   private static final Pattern WEIGHTS =
       Pattern.compile(
-          "(?i).*\\.(pt|pth|pth\\.tar|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib)");
+          "(?i).*\\.(pt|pth|tar|msgpack|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib)");
   private static final Pattern DATA =
       Pattern.compile("(?i)(.*/)?\\.?(data|datasets?|downloads?|cache)/.*");
 

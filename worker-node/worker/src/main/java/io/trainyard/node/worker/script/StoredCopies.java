@@ -51,10 +51,10 @@ record StoredCopies(Map<String, Long> bytes, List<String> deleted, boolean succe
     long stored = bytes.getOrDefault(name, 0L);
     if (succeeded || !file.toFile().canRead()) {
       return false;
-    } else if (!ScriptResults.isWeights(name)) {
-      return size == 0 && stored > 0;
+    } else if (beginsAsZip(file)) {
+      return !isWholeZip(file);
     }
-    return beginsAsZip(file) ? !isWholeZip(file) : size == 0 || size < stored;
+    return size < stored || (size == 0 && ScriptResults.isWeights(name));
   }
 
   private static boolean beginsAsZip(Path file) throws IOException {
@@ -63,7 +63,7 @@ record StoredCopies(Map<String, Long> bytes, List<String> deleted, boolean succe
     }
   }
 
-  /** PyTorch and Keras write zip files, whose directory comes last. */
+  /** PyTorch, Keras and NumPy write zip files, whose directory comes last. */
   private static boolean isWholeZip(Path file) throws IOException {
     try (var _ = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
       return true;

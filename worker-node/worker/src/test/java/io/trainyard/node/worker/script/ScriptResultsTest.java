@@ -304,6 +304,34 @@ class ScriptResultsTest {
   }
 
   @Test
+  void olderWeightsDoNotReplaceADeletedCheckpoint() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    write("best.pt", "9.pt");
+    snapshots.round();
+    Files.delete(workspace().script().resolve("9.pt"));
+
+    snapshots.round();
+
+    assertThat(master.files).containsOnlyKeys("best.pt", "9.pt");
+  }
+
+  @Test
+  void checkpointsDoNotPileUpBesideWeightsThatCannotBeStored() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    master.room = 5;
+    write("too-large.bin", "0.pt");
+    for (int epoch = 1; epoch < 5; epoch++) {
+      snapshots.round();
+      Files.delete(workspace().script().resolve((epoch - 1) + ".pt"));
+      write(epoch + ".pt");
+    }
+
+    snapshots.round();
+
+    assertThat(master.files).containsOnlyKeys("3.pt", "4.pt");
+  }
+
+  @Test
   void onlyTheNewestCheckpointsStayInTheRunWhileTheScriptRuns() throws Exception {
     FileSnapshots snapshots = snapshots();
     write("first.pt");
@@ -348,11 +376,12 @@ class ScriptResultsTest {
     FileSnapshots snapshots = snapshots();
     Path folder = workspace().script();
     snapshots.during(() -> {
-      write("last.pt", "step.txt", "old.pt");
+      write("last.pt", "step.txt", "old.pt", "checkpoint");
       snapshots.round();
       Files.delete(folder.resolve("old.pt"));
       Files.writeString(folder.resolve("last.pt"), "la");
       Files.writeString(folder.resolve("step.txt"), "");
+      Files.writeString(folder.resolve("checkpoint"), "check");
       Files.write(folder.resolve("new.pt"), new byte[] {'P', 'K', 3, 4, 0});
       return new ScriptEnd(RunState.FAILED, null, 137);
     });
@@ -360,8 +389,9 @@ class ScriptResultsTest {
     finish();
 
     assertThat(master.files)
-        .isEqualTo(Map.of("last.pt", "last.pt", "step.txt", "step.txt", "old.pt", "old.pt"));
-    assertThat(Objects.requireNonNull(master.unsent).count()).isEqualTo(3);
+        .containsOnlyKeys("last.pt", "step.txt", "old.pt", "checkpoint")
+        .allSatisfy((name, content) -> assertThat(content).isEqualTo(name));
+    assertThat(Objects.requireNonNull(master.unsent).count()).isEqualTo(4);
   }
 
   @Test
