@@ -4,6 +4,9 @@ import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Timer;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class RunsClient {
   /** This is longer than the master's own time limit. */
   private static final Duration REPORT = Duration.ofSeconds(40);
+
+  private static final Duration FILES_PAUSE = Duration.ofMillis(500);
 
   private final Calls calls;
   private final SubmissionRetry submissionRetry;
@@ -133,10 +138,24 @@ public final class RunsClient {
 
   /**
    * Starts a queued script that has ended again, with its files, as a further attempt of its run.
-   * After a refusal with the reason SCRIPT_FILES_ARRIVING, ask again a little later.
+   * It waits for as long as the worker of the last attempt may still send files.
+   *
+   * @param waiting runs once if it has to wait
    */
-  public RunView resume(String runId, ResumeRequest request) {
-    return createRun(Call.of(Route.RUN_RESUME, runId).json(request));
+  public RunView resume(String runId, ResumeRequest request, Runnable waiting) {
+    for (boolean first = true; ; first = false) {
+      try {
+        return createRun(Call.of(Route.RUN_RESUME, runId).json(request));
+      } catch (TrainyardException e) {
+        CodedReason reason = e.problem().codedReason();
+        if (reason == null || !reason.code().equals(ReasonCode.SCRIPT_FILES_ARRIVING.name())) {
+          throw e;
+        } else if (first) {
+          waiting.run();
+        }
+        submissionRetry.pause(FILES_PAUSE, e);
+      }
+    }
   }
 
   /** Changes hyperparameters while the run trains; ILLEGAL_TRANSITION if it has ended. */

@@ -51,7 +51,7 @@ record SubmissionRetry(Calls calls, Timer timer) {
   }
 
   /** Waits; an interruption ends the submission with the failure at hand. */
-  private void pause(Duration pause, TrainyardException failure) {
+  void pause(Duration pause, TrainyardException failure) {
     CompletableFuture<Void> passed = timer.after(pause);
     try {
       passed.get();

@@ -67,10 +67,7 @@ final class CodeComparison extends VBox {
         selection.guard(
             BackgroundTask.unlisted(
                     one,
-                    progress ->
-                        List.of(
-                            RunCode.load(context.client(), one),
-                            RunCode.load(context.client(), other)))
+                    progress -> List.of(RunCode.load(context, one), RunCode.load(context, other)))
                 .onSuccess(both -> loaded(both.getFirst(), both.getLast()))
                 .onFailure(
                     failure -> verdict.setText(FailureMessage.of(texts, failure).happened()))));

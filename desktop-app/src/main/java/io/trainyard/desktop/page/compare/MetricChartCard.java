@@ -173,7 +173,7 @@ final class MetricChartCard extends VBox implements AutoCloseable {
   private void saveCsv() {
     SeriesQuery query = curves.query();
     if (query != null) {
-      save("compare.saveCsv", "csv", file -> context.client().series().saveCsv(query, file));
+      save("compare.saveCsv", "csv", file -> MetricCurves.saveCsv(context, query, file));
     }
   }
 

@@ -11,6 +11,8 @@ import io.trainyard.desktop.chart.CurveData;
 import io.trainyard.desktop.chart.LoadedCurve;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,6 +75,11 @@ final class MetricCurves {
   /** The query for the visible range; null without runs. */
   @Nullable SeriesQuery query() {
     return detail.wanted == null ? whole.wanted : detail.wanted;
+  }
+
+  /** Blocking. */
+  static void saveCsv(PageContext context, SeriesQuery query, Path file) throws IOException {
+    context.client().series().saveCsv(query, file);
   }
 
   boolean hasNoValues() {

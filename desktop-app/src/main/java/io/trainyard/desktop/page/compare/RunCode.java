@@ -6,6 +6,7 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptView;
+import io.trainyard.desktop.context.PageContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,8 @@ record RunCode(ScriptSpec spec, List<String> changes) {
   private static final String DIRTY = "-dirty";
 
   /** Blocking. */
-  static RunCode load(TrainyardClient client, String runId) throws IOException {
+  static RunCode load(PageContext context, String runId) throws IOException {
+    TrainyardClient client = context.client();
     ScriptView script = Objects.requireNonNull(client.runs().find(runId).script());
     Optional<ScriptFile> diff =
         script.files().stream().filter(file -> file.name().equals(ScriptFile.CHANGES)).findAny();

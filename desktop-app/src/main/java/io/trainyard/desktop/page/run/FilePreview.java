@@ -66,7 +66,7 @@ final class FilePreview extends StackPane {
   }
 
   private byte[] fetch(String runId, ScriptFile file, int most) throws IOException {
-    return context.client().scripts().firstBytes(runId, file.name(), most);
+    return ScriptDownloads.firstBytes(context, runId, file, most);
   }
 
   private <T> void load(BlockingWork<T> work, Consumer<T> then) {

@@ -4,6 +4,7 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.localcluster.script.SavedFiles;
 import io.trainyard.system.file.FileNames;
@@ -23,6 +24,11 @@ record ScriptDownloads(TrainyardClient client, String runId) {
    * @param skipped the names that this system refuses, or that the run no longer has
    */
   record Saved(Path folder, List<String> skipped) {}
+
+  static byte[] firstBytes(PageContext context, String runId, ScriptFile file, int most)
+      throws IOException {
+    return context.client().scripts().firstBytes(runId, file.name(), most);
+  }
 
   /** Saves into a new folder, so that another person's run replaces none of the user's files. */
   Saved saveAll(Path parent, String title, TaskProgressReporter progress) throws IOException {

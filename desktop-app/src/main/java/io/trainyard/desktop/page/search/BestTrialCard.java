@@ -122,11 +122,7 @@ final class BestTrialCard extends TitledCard {
   }
 
   private void resume() {
-    String runId = bestRunId;
-    context.run(
-        texts.get("search.resume"),
-        _ -> context.client().runs().find(runId),
-        run -> ResumeDialog.show(context, getScene().getWindow(), run));
+    ResumeDialog.show(context, getScene().getWindow(), bestRunId);
   }
 
   private void copy() {

@@ -82,7 +82,7 @@ public final class RunCommandExecutor {
       case PAUSE -> callForEach(command, runs, RunsClient::pause);
       case RESUME -> callForEach(command, runs, RunsClient::resume);
       case RETRY -> callForEach(command, runs, (client, id) -> starter.retry(id));
-      case RESUME_SCRIPT -> ResumeDialog.show(context, over, first);
+      case RESUME_SCRIPT -> ResumeDialog.show(context, over, first.runId());
       case RUN_AGAIN -> ScriptDialog.again(context, over, first);
       case SEARCH -> ScriptDialog.search(context, over, first);
       case STOP ->

@@ -1,9 +1,6 @@
 package io.trainyard.desktop.shared.script;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.Resumption;
@@ -13,10 +10,8 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.CodeLine;
 import io.trainyard.desktop.control.FormField;
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts a script that has ended again, with its files, as a further attempt of its run. */
 public final class ResumeDialog {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_NAMED = 8;
 
   private final PageContext context;
@@ -62,11 +56,10 @@ public final class ResumeDialog {
     }
   }
 
-  public static void show(PageContext context, @Nullable Window over, RunView run) {
-    // A run from a list lacks its files.
+  public static void show(PageContext context, @Nullable Window over, String runId) {
     context.run(
         context.texts().get("script.resume.go"),
-        _ -> context.client().runs().find(run.runId()),
+        _ -> ScriptSender.withFiles(context, runId),
         whole -> new ResumeDialog(context, over, whole).dialog.show());
   }
 
@@ -132,23 +125,8 @@ public final class ResumeDialog {
     var request =
         new ResumeRequest(
             words.equals(script.addedArguments()) ? null : words, start.getValue().attempt());
-    dialog.submit(progress -> send(request, progress), context::openNewRun);
-  }
-
-  /** The master limits how long it waits for the last files. */
-  private RunView send(ResumeRequest request, TaskProgressReporter progress)
-      throws InterruptedException {
-    while (true) {
-      try {
-        return context.client().runs().resume(run.runId(), request);
-      } catch (TrainyardException e) {
-        CodedReason reason = e.problem().codedReason();
-        if (reason == null || !reason.code().equals(ReasonCode.SCRIPT_FILES_ARRIVING.name())) {
-          throw e;
-        }
-        progress.report(TaskProgressReporter.UNKNOWN, texts.get("script.resume.arriving"));
-        Thread.sleep(POLL_INTERVAL);
-      }
-    }
+    dialog.submit(
+        progress -> ScriptSender.resume(context, run.runId(), request, progress),
+        context::openNewRun);
   }
 }

@@ -2,7 +2,6 @@ package io.trainyard.desktop.shared.script;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.series.LoggedNames;
-import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
@@ -187,11 +186,7 @@ public final class ScriptSearchDialog {
   private void send(ScriptSearchDraft search) {
     search.check();
     dialog.submit(
-        progress -> {
-          ScriptRequest sent =
-              ScriptSender.request(context, search.template(), text -> progress.report(-1, text));
-          return context.client().searches().submit(search.request(sent));
-        },
+        progress -> ScriptSender.search(context, search, text -> progress.report(-1, text)),
         this::open);
   }
 

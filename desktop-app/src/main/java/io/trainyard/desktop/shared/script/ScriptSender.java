@@ -1,17 +1,21 @@
 package io.trainyard.desktop.shared.script;
 
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.localcluster.script.ScriptUpload;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Turns a draft into a request. */
+/** The requests of the dialogs for scripts. Blocking. */
 public final class ScriptSender {
   private ScriptSender() {}
 
@@ -36,6 +40,26 @@ public final class ScriptSender {
         draft.upload().send(local.environment(), local.home().folder(), store, _ -> {});
     ScriptArguments.remember(Objects.requireNonNull(spec.job()), draft);
     return new ScriptRequest(spec, null, null);
+  }
+
+  static SearchView search(PageContext context, ScriptSearchDraft search, Consumer<String> say)
+      throws IOException {
+    ScriptRequest sent = request(context, search.template(), say);
+    return context.client().searches().submit(search.request(sent));
+  }
+
+  /** A run from a list lacks its files. */
+  static RunView withFiles(PageContext context, String runId) {
+    return context.client().runs().find(runId);
+  }
+
+  static RunView resume(
+      PageContext context, String runId, ResumeRequest request, TaskProgressReporter progress) {
+    String waiting = context.texts().get("script.resume.arriving");
+    return context
+        .client()
+        .runs()
+        .resume(runId, request, () -> progress.report(TaskProgressReporter.UNKNOWN, waiting));
   }
 
   private static TransferProgress progress(PageContext context, Consumer<String> say) {

@@ -6,10 +6,6 @@ import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.run.MultiRunCommand;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.RunsClient;
-import io.trainyard.client.http.Timer;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.Resumption;
@@ -18,7 +14,6 @@ import io.trainyard.contract.script.ScriptView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +31,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "resume", mixinStandardHelpOptions = true)
 public final class ResumeCommand extends MultiRunCommand {
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final String WAITING = "Waiting for the last files of the earlier attempt ...";
 
   @Option(names = "--from-attempt", paramLabel = "N")
   private @Nullable Integer fromAttempt;
@@ -82,12 +77,12 @@ public final class ResumeCommand extends MultiRunCommand {
     var request = new ResumeRequest(arguments(), fromAttempt);
     ScriptView before = runs.find(runId).script();
     if (before == null) {
-      printState(runs.resume(runId, request), json);
+      printState(runs.resume(runId, request, () -> {}), json);
       return;
     }
     QueuedScript output = QueuedScript.of(context, json, detach || references().size() > 1);
     try {
-      RunView run = resume(runs, runId, request, output.messages());
+      RunView run = runs.resume(runId, request, () -> output.messages().say(WAITING));
       describe(before, Objects.requireNonNull(run.script())).forEach(output.messages()::say);
       scriptExitCode = output.run(() -> run);
     } catch (IOException e) {
@@ -95,24 +90,6 @@ public final class ResumeCommand extends MultiRunCommand {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       scriptExitCode = ExitCode.SOFTWARE;
-    }
-  }
-
-  /** The master refuses only for as long as the worker of the last attempt may send files. */
-  private static RunView resume(
-      RunsClient runs, String runId, ResumeRequest request, ScriptMessages messages) {
-    for (boolean first = true; ; first = false) {
-      try {
-        return runs.resume(runId, request);
-      } catch (TrainyardException e) {
-        CodedReason reason = e.problem().codedReason();
-        if (reason == null || !reason.code().equals(ReasonCode.SCRIPT_FILES_ARRIVING.name())) {
-          throw e;
-        } else if (first) {
-          messages.say("Waiting for the last files of the earlier attempt ...");
-        }
-        Timer.ofThisMachine().after(PAUSE).join();
-      }
     }
   }
 

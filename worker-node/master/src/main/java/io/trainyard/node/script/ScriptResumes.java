@@ -22,11 +22,9 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.search.RunIds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +55,8 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
           if (!now.isTracked() || script.job() != null) {
             throw refusal(now, "A queued script goes on with `trainyard resume %s`.");
           }
-          return new Wanted(script.withProject(now.spec().asScript().orElseThrow().project()).masked(), 0, null);
+          return new Wanted(
+              script.withProject(now.spec().asScript().orElseThrow().project()).masked(), 0, null);
         });
   }
 
@@ -193,7 +192,10 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
 
   /** The warning for a resumed script that has not loaded its checkpoint. */
   static String startedOver(Run run, String metric) {
-    List<Resumption.Earlier> earlier = Objects.requireNonNull(run.script()).earlier().stream().filter(it -> !setAside(run).contains(it.attempt())).toList();
+    List<Resumption.Earlier> earlier =
+        Objects.requireNonNull(run.script()).earlier().stream()
+            .filter(it -> !setAside(run).contains(it.attempt()))
+            .toList();
     String remedy =
         run.isTracked() || earlier.isEmpty()
             ? "The earlier points stay stored: metrics(attempt=N) returns them in Python."
