@@ -6,11 +6,19 @@ import sys
 import pytest
 
 import trainyard
+from trainyard.search import script_of
 
 SCRIPT = """
 import sys, trainyard
 trainyard.init().log({"distance": abs(float(sys.argv[-1]) - 20)})
 """
+
+
+def test_trials_do_not_get_the_arguments_of_a_resume():
+    command = ["python", "train.py", "--checkpoint", "last.pt"]
+    run = {"script": {"spec": {"command": command}, "resumed": {"addedArguments": 2}}}
+
+    assert script_of(run, ["lr"], None) == {"command": ["python", "train.py", "--lr", "{lr}"]}
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="the test's Python is not on a worker's PATH")

@@ -238,7 +238,7 @@ class Cluster:
         conditions = [where] if isinstance(where, str) else list(where)
         asked = {"sort": sort, "reverse": reverse or None, "project": project, "where": conditions}
         script = {"model": "script", "dataset": None, "hyperparameters": {}}
-        listed = self._all("runs", filters | asked)
+        listed = self._all_runs(filters | asked)
         return self._frame([run | script if "script" in run else run for run in listed], mine)
 
     def models(self, *, mine: bool = False) -> pd.DataFrame:
@@ -261,6 +261,17 @@ class Cluster:
         metrics = frames.of_metrics([record.pop("metrics", {}) for record in records])
         settings = frames.of_settings(configs).add_prefix("config.")
         return frames.of_records(records).join(settings).join(metrics)
+
+    def _all_runs(self, filters: Json) -> list[Json]:
+        """A run that changes places between two pages comes twice, and hides another one."""
+        found: dict[str, Json] = {}
+        for _ in range(3):
+            listed = self._all("runs", filters)
+            latest = {run["runId"]: run for run in listed}
+            found = latest | {key: run for key, run in found.items() if key not in latest}
+            if len(found) >= len(listed):
+                break
+        return list(found.values())
 
     def _all(self, kind: str, filters: Json) -> list[Json]:
         records: list[Json] = []

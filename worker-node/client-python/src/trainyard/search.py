@@ -74,7 +74,10 @@ def script_of(run: Json, names: Iterable[str], command: Sequence[str] | None) ->
         raise TypeError('The command is a list of words, such as ["python", "train.py"].')
     if command is None:
         added = [word for name in names for word in (f"--{name}", f"{{{name}}}")]
-        command = run["script"]["spec"]["command"] + added
+        # The arguments of a resume often name a checkpoint, which a trial does not have.
+        words = run["script"]["spec"]["command"]
+        of_resume = run["script"].get("resumed", {}).get("addedArguments", 0)
+        command = words[: max(1, len(words) - of_resume)] + added
     return {"command": list(command)}
 
 

@@ -59,7 +59,7 @@ record RunFilter(
         .flatMap(
             entry -> names.condition(RunField.parse(entry.getKey()), entry.getValue()).stream())
         .<Predicate<RunView>>map(
-            condition -> run -> condition.accepts(names.value(condition.field(), run)))
+            condition -> run -> condition.accepts(run, names.value(condition.field(), run)))
         .reduce(run -> true, Predicate::and);
   }
 

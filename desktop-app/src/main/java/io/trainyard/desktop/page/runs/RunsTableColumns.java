@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of the runs table. Cells show formatted text; sorting uses the values. The row of a
- * group shows the settings and results of its best run.
+ * group shows the score of its best run, and other values as {@link RunEntry#runFor} says.
  */
 final class RunsTableColumns {
   /** The column with the colours of the charts, which the page shows together with them. */
@@ -119,7 +119,8 @@ final class RunsTableColumns {
   /** A column for a setting, a metric or the project. */
   RunColumn of(RunField field) {
     FieldTexts names = FieldTexts.of(context);
-    RunColumn column = new RunColumn(entry -> SortValue.of(field.keyOf(entry.run())));
+    RunColumn column =
+        new RunColumn(entry -> SortValue.of(entry.runFor(field).map(field::keyOf).orElse(null)));
     column.setUserData(field);
     titled(
         column,
@@ -130,7 +131,10 @@ final class RunsTableColumns {
       column.setCellFactory(ignored ->
           new TextCell(entry -> RunEntryTexts.common(entry, run -> names.text(field, run)), ""));
     } else {
-      numeric(column, entry -> names.brief(field, entry.run()));
+      numeric(
+          column,
+          entry ->
+              entry.runFor(field).map(run -> names.brief(field, run)).orElse(LocalFormats.NONE));
     }
     return column;
   }

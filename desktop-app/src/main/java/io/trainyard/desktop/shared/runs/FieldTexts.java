@@ -50,6 +50,7 @@ public record FieldTexts(Translations texts, Supplier<DatasetNames> datasets) {
               .map(known -> known.label(texts.locale()))
               .orElse(id);
       case Logged metric -> label(metric);
+      case RunField.ByKind(RunField own) -> label(own);
     };
   }
 
@@ -120,6 +121,6 @@ public record FieldTexts(Translations texts, Supplier<DatasetNames> datasets) {
   /** Reads a condition with the decimal sign of the language; empty if the text is none. */
   public Optional<FieldCondition> condition(RunField field, String typed) {
     boolean comma = texts.formats().shortest(0.5).contains(",");
-    return FieldCondition.parse(field, comma ? typed.replaceAll("(?<=\\d),(?=\\d)", ".") : typed);
+    return FieldCondition.parse(field, typed, comma);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.runs;
 
+import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchView;
@@ -46,6 +47,19 @@ public record RunEntry(RunView run, @Nullable RunGroup group) {
   /** The run, or all runs of the group. */
   public List<RunView> runs() {
     return group == null ? List.of(run) : group.runs();
+  }
+
+  /**
+   * The run whose value of the field the row shows. A search shows its best trial. Another group
+   * shows the best value of a metric, and a setting only if all its runs agree.
+   */
+  public Optional<RunView> runFor(RunField field) {
+    if (group == null || searchId().isPresent()) {
+      return Optional.of(run);
+    } else if (field instanceof RunField.Logged) {
+      return runs().stream().min(field.order(field.highestFirst()));
+    }
+    return Optional.of(run).filter(_ -> runs().stream().map(field::keyOf).distinct().count() == 1);
   }
 
   /** The search whose trials it shows; empty for runs. */

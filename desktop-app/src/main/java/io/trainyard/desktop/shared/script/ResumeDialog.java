@@ -76,8 +76,7 @@ public final class ResumeDialog {
   }
 
   private void showForm() {
-    List<String> all = script.spec().command();
-    List<String> submitted = all.subList(0, all.size() - script.addedArguments().size());
+    List<String> submitted = script.submittedCommand();
     arguments.setText(CommandWords.join(script.addedArguments()));
     arguments.getStyleClass().add("mono");
     var further =

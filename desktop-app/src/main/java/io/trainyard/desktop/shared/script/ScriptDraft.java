@@ -1,7 +1,9 @@
 package io.trainyard.desktop.shared.script;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.script.ScriptUpload;
 import java.nio.file.Path;
@@ -29,9 +31,10 @@ public record ScriptDraft(
   }
 
   static ScriptDraft of(RunView run) {
-    ScriptSpec spec = Objects.requireNonNull(run.script()).spec();
+    ScriptView script = Objects.requireNonNull(run.script());
+    ScriptJob job = script.spec().job();
     return new ScriptDraft(
-        null, run, spec.command(), null, spec.job() == null ? 0 : spec.job().gpus(), null);
+        null, run, script.submittedCommand(), null, job == null ? 0 : job.gpus(), null);
   }
 
   /** Whether the cluster has the files of {@code from}, and lets this person use them. */

@@ -144,8 +144,14 @@ public final class RunListCommand implements Callable<Integer> {
     Stream<RunField> differing =
         RunField.differing(runs).stream()
             .filter(field -> !asked.isEmpty() || field.id().startsWith(ScriptWork.CONFIG))
+            .filter(field -> asked.stream().noneMatch(shown -> covers(shown, field)))
             .limit(MAX_SETTINGS);
     return Stream.concat(asked.stream(), differing).distinct().toList();
+  }
+
+  private static boolean covers(RunField shown, RunField other) {
+    return shown instanceof RunField.ByKind
+        && List.of(shown.id(), ScriptWork.CONFIG + shown.id()).contains(other.id());
   }
 
   private static List<String> hints(int shown, long total, boolean hidesTrials) {

@@ -3,6 +3,7 @@ package io.trainyard.contract.script;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.series.LoggedNames;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +56,11 @@ public record ScriptView(
     summary.latest().entrySet().stream()
         .limit(VALUES_IN_LISTS)
         .forEach(value -> first.put(value.getKey(), value.getValue()));
+    // The score follows from it.
+    String accuracy = LoggedNames.validationAccuracy(summary.latest().keySet());
+    if (accuracy != null) {
+      first.put(accuracy, summary.latest().get(accuracy));
+    }
     return new ScriptView(
         spec,
         config,
@@ -81,6 +87,11 @@ public record ScriptView(
                 ErrorCode.NOT_FOUND,
                 "The run keeps no files of attempt %d. Earlier attempts that it keeps: %s."
                     .formatted(attempt, kept.isEmpty() ? "none" : String.join(", ", kept))));
+  }
+
+  /** The masked command without the words of a resume, which often name a checkpoint. */
+  public List<String> submittedCommand() {
+    return spec.command().subList(0, spec.command().size() - addedArguments().size());
   }
 
   /** The words at the end of the masked command that a resume has added. */

@@ -61,9 +61,20 @@ public sealed interface SearchRange {
     }
   }
 
-  /** All numbers from {@code min} to {@code max}, rounded to three significant digits. */
-  record DecimalRange(double min, double max) implements SearchRange {
-    private static final MathContext PRECISION = new MathContext(3);
+  /** All numbers from {@code min} to {@code max}, rounded to significant digits. */
+  record DecimalRange(double min, double max, int digits) implements SearchRange {
+    private static final int USUAL_DIGITS = 3;
+
+    /** A search of trainings needs these digits to draw the same values in a replay. */
+    public DecimalRange(double min, double max) {
+      this(min, max, USUAL_DIGITS);
+    }
+
+    /** A narrow range such as 0.99..0.999 gets more digits, or it would have few values. */
+    static DecimalRange ofScript(double min, double max) {
+      double narrowness = Math.max(Math.abs(min), Math.abs(max)) / (max - min);
+      return new DecimalRange(min, max, USUAL_DIGITS + (int) StrictMath.log10(5 * narrowness));
+    }
 
     @Override
     public Object at(double share) {
@@ -71,7 +82,7 @@ public sealed interface SearchRange {
           isLogarithmic(min, max)
               ? min * StrictMath.pow(max / min, share)
               : min + share * (max - min);
-      double rounded = BigDecimal.valueOf(exact).round(PRECISION).doubleValue();
+      double rounded = BigDecimal.valueOf(exact).round(new MathContext(digits)).doubleValue();
       return Math.max(min, Math.min(max, rounded));
     }
 
@@ -147,7 +158,7 @@ public sealed interface SearchRange {
     if (min >= max) {
       throw SearchRequest.invalid(name, ReasonCode.SETTING_RANGE_REVERSED, name, from, to);
     } else if (!(from + to).matches("[\\d+-]+")) {
-      return new DecimalRange(min, max);
+      return DecimalRange.ofScript(min, max);
     } else if (min == 0 && max == 1) {
       throw SearchRequest.invalid(name, ReasonCode.SEARCH_RANGE_AMBIGUOUS, name);
     }

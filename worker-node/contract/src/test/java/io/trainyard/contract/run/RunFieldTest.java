@@ -1,18 +1,24 @@
 package io.trainyard.contract.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.internal.runs.FieldCondition;
 import io.trainyard.contract.internal.runs.FieldNames;
 import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.MetricRange;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +35,24 @@ class RunFieldTest {
   private final FieldNames names = new FieldNames(runs);
 
   private static RunView run(String id, Map<String, String> config, double last, double highest) {
-    var spec = new ScriptSpec(List.of("python", id + ".py"), null, null, null, null);
+    return run(id, new ScriptWork(script(id).withConfig(config)), last, highest);
+  }
+
+  private static ScriptView script(String id) {
+    return ScriptView.of(new ScriptSpec(List.of("python", id + ".py"), null, null, null, null));
+  }
+
+  private static RunView scored(Map<String, Double> latest) {
+    ScriptView script = script("s").with(new ScriptSummary(1, latest, "loss", List.of()));
+    return run("s", new ScriptWork(script.brief()), 0, 0);
+  }
+
+  private static boolean meets(RunView run, String text) {
+    FieldCondition condition = new FieldNames(List.of(run)).condition(text).orElseThrow();
+    return condition.accepts(run, condition.field().valueOf(run));
+  }
+
+  private static RunView run(String id, RunWork work, double last, double highest) {
     var range = new MetricRange(9, last, 1 - highest, highest);
     return new RunView(
         id,
@@ -56,7 +79,7 @@ class RunFieldTest {
         null,
         "digits",
         Map.of("val/f1", range, "val_loss", range),
-        new ScriptWork(ScriptView.of(spec).withConfig(config)));
+        work);
   }
 
   private static String ids(Stream<RunView> runs) {
@@ -109,6 +132,72 @@ class RunFieldTest {
       strings = {"", "lr", "lr>", "lr>high", "lr!1", "rate=1", "=1", "submitted>2027-02-30"})
   void refusesWhatIsNoCondition(String text) {
     assertThat(names.condition(text)).isEmpty();
+  }
+
+  @Test
+  void aWordOfTrainingsMeansTheSettingOfAScript() {
+    RunView script = run("s", Map.of("model", "resnet18", "epochs", "7"), 0, 0);
+    RunView plain = runs.getFirst();
+    RunField model = new FieldNames(List.of(script, plain)).find("model").orElseThrow();
+
+    assertThat(model.valueOf(script)).isEqualTo("resnet18");
+    assertThat(model.valueOf(plain)).isEqualTo("script");
+    assertThat(new RunField.ByKind(RunField.parse("epochs")).valueOf(script)).isEqualTo("7");
+  }
+
+  @Test
+  void aWordWithTwoMeaningsForAScriptIsRefused() {
+    RunView script = run("s", Map.of("name", "exp"), 0, 0);
+
+    assertThatThrownBy(() -> meets(script, "name=s"))
+        .hasMessageContainingAll("run.name", "config.name");
+    assertThat(meets(script, "run.name=s")).isTrue();
+    assertThat(meets(script, "config.name=exp")).isTrue();
+  }
+
+  @Test
+  void aLossMeetsNoLimitOfTheScore() {
+    assertThat(meets(scored(Map.of("loss", 2.3)), "score>0.9")).isFalse();
+    assertThat(meets(scored(Map.of("loss", 2.3, "val/acc", 0.95)), "score>0.9")).isTrue();
+  }
+
+  @Test
+  void theScoreInAListIsTheAccuracyEvenIfItIsLoggedLate() {
+    Map<String, Double> latest = new LinkedHashMap<>(Map.of("loss", 2.3));
+    IntStream.range(0, 9).forEach(i -> latest.put("other" + i, 1.0));
+    latest.put("val/accuracy", 0.95);
+
+    assertThat(RunField.Fact.SCORE.valueOf(scored(latest))).isEqualTo(0.95);
+  }
+
+  @Test
+  void equalsTakesDaysPercentagesAndLists() {
+    RunView run = scored(Map.of("val/acc", 0.95));
+    LocalDate day = LocalDate.ofInstant(run.submittedAt(), ZoneId.systemDefault());
+    RunField layers = RunField.parse("hiddenLayers");
+    FieldCondition german = FieldCondition.parse(layers, "64,32", true).orElseThrow();
+
+    assertThat(meets(run, "score=95%")).isTrue();
+    assertThat(meets(run, "submitted=" + day)).isTrue();
+    assertThat(meets(run, "submitted=" + day.plusDays(1))).isFalse();
+    assertThat(FieldCondition.parse(layers, "=64,32").orElseThrow().accepts(List.of(64, 32)))
+        .isTrue();
+    assertThat(german.accepts(List.of(64, 32))).isTrue();
+    assertThat(german.accepts(64.32)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "validation_0-logloss, false",
+    "eval-mlogloss, false",
+    "val/mape, false",
+    "val_categorical_crossentropy, false",
+    "cross_entropy, false",
+    "bpc, false",
+    "gloss_accuracy, true"
+  })
+  void theNameOfAMetricSaysWhichValueIsBest(String name, boolean highest) {
+    assertThat(RunField.parse("best:" + name).highestFirst()).isEqualTo(highest);
   }
 
   @Test

@@ -14,11 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchSpaceTest {
+
+  @Test
+  void aNarrowRangeOfAScriptHasEnoughValues() {
+    for (String text : List.of("0.99..0.999", "0.999..0.9999", "1.0..1.1", "-1.1..-1.0")) {
+      SearchRange range = SearchRange.parse("gamma", text);
+
+      assertThat(IntStream.range(0, 50).mapToObj(i -> range.at(i / 50.0))).doesNotHaveDuplicates();
+    }
+  }
 
   @Test
   void readsRangesAndOptionsByKeyOrOption() {

@@ -97,6 +97,16 @@ public final class IndexedRun {
               }
               return current;
             }));
+    if (ended) {
+      release();
+    }
+  }
+
+  /** The heads of all runs would fill the heap. One that is written is loaded again on demand. */
+  private synchronized void release() {
+    if (index != null && index.isWritten()) {
+      index = null;
+    }
   }
 
   /** Runs a reader of the index, again if it meets damaged rows. */

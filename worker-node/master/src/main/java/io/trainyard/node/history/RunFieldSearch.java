@@ -47,7 +47,7 @@ public record RunFieldSearch(Series series, DatasetNameCache datasets) {
         listed
             .filter(run -> wanted.project() == null || projectOf(run).equals(wanted.project()))
             .toList();
-    if (runs.isEmpty()) {
+    if (runs.isEmpty() || (wanted.sort() == null && wanted.where().isEmpty())) {
       return runs;
     } else if (needsMetrics(new FieldNames(runs), wanted)) {
       series.awaitRanges(runs.stream().map(RunView::runId).toList());
@@ -57,7 +57,7 @@ public record RunFieldSearch(Series series, DatasetNameCache datasets) {
     Stream<RunView> found = complete.stream();
     for (String text : wanted.where()) {
       FieldCondition condition = names.condition(text).orElseThrow(() -> unclear(text, names));
-      found = found.filter(run -> condition.accepts(valueOf(condition.field(), run)));
+      found = found.filter(run -> condition.accepts(run, valueOf(condition.field(), run)));
     }
     String sort = wanted.sort();
     if (sort != null) {
@@ -77,11 +77,17 @@ public record RunFieldSearch(Series series, DatasetNameCache datasets) {
 
   private @Nullable Object valueOf(RunField field, RunView run) {
     Object value = field.valueOf(run);
-    return field == Fact.DATASET && value != null ? datasets.nameOf(value.toString()) : value;
+    return isDataset(field) && value != null && run.script() == null
+        ? datasets.nameOf(value.toString())
+        : value;
+  }
+
+  private static boolean isDataset(RunField field) {
+    return field.id().equals(Fact.DATASET.id());
   }
 
   private Comparator<RunView> order(RunField field, boolean descending) {
-    return field == Fact.DATASET
+    return isDataset(field)
         ? Comparator.comparing(
             run -> FieldValue.of(valueOf(field, run)), FieldValue.order(descending))
         : field.order(descending);

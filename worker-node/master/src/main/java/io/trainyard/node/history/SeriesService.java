@@ -30,18 +30,20 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers from the index of curves, whose heads it keeps in memory for all runs. Thread-safe. */
+/** Answers from the index of curves, whose ranges it keeps in memory for all runs. Thread-safe. */
 public final class SeriesService implements Series {
   public static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(SeriesService.class);
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(1);
 
   private final IndexedRun.Sources sources;
   private final Supplier<RunRegistry> registry;
   private final Consumer<Run> awaitLastRecords;
   private final Executor requestThreads;
   private final Map<String, IndexedRun> indexed = new ConcurrentHashMap<>();
+  private final Map<String, Instant> pausedUntil = new ConcurrentHashMap<>();
 
   /**
    * @param requestThreads catch up for {@link #awaitRanges}, and go on when that has stopped
@@ -72,6 +74,7 @@ public final class SeriesService implements Series {
   public void refresh() {
     RunRegistry runs = registry.get();
     indexed.keySet().removeIf(sources.removed());
+    pausedUntil.keySet().removeIf(sources.removed());
     Instant deadline = sources.clock().instant().plus(REFRESH_INTERVAL);
     runs.newestFirst()
         .filter(
@@ -80,16 +83,23 @@ public final class SeriesService implements Series {
   }
 
   private void refresh(Run run) {
+    Instant now = sources.clock().instant();
+    if (now.isBefore(pausedUntil.getOrDefault(run.id(), now))) {
+      return;
+    }
     IndexedRun index = of(run);
     try {
       if (index.isBehind() || index.isWriteDue(run.hasEnded())) {
         index.refresh(run.hasEnded());
       }
-    } catch (TrainyardException | StoredSegment.DamagedException e) {
-      LOG.atDebug()
+      pausedUntil.remove(run.id());
+    } catch (RuntimeException e) {
+      // One run must not hold up the others.
+      boolean first = pausedUntil.put(run.id(), now.plus(PAUSE_AFTER_FAILURE)) == null;
+      (first ? LOG.atWarn() : LOG.atDebug())
           .addKeyValue("runId", run.id())
           .setCause(e)
-          .log("The index of curves is not updated; a later try does it");
+          .log("The index of curves is not updated; it is tried again each minute");
     }
   }
 

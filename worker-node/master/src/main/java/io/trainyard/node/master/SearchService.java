@@ -178,6 +178,8 @@ public final class SearchService implements Searches {
         .asScript()
         .filter(_ -> run.submission().origin() == null)
         .filter(_ -> Objects.equals(run.spec().submittedBy(), person))
+        .map(own ->
+            new ScriptSpec(own.command(), own.computer(), own.commit(), own.job(), run.project()))
         .orElseThrow(() ->
             TrainyardException.ofField(
                 ErrorCode.INVALID_REQUEST,
@@ -233,7 +235,7 @@ public final class SearchService implements Searches {
     Instant now = clock.instant();
     return new SearchList(
         registry.searches().newestFirst().stream()
-            .map(search -> SearchViews.summary(search, registry, now))
+            .map(search -> SearchViews.summary(search, registry, reasons, now))
             .toList());
   }
 

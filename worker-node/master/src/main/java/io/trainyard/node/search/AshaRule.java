@@ -34,28 +34,33 @@ final class AshaRule {
 
   /** Why the trial must stop; empty if it continues. */
   static Optional<TrialEndReason> reasonToStop(Search search, SearchTrial trial) {
-    return firstWorse(search, trial, search.spec().run().training().hyperparameters().epochs())
+    int epochs = search.spec().run().training().hyperparameters().epochs();
+    return firstWorse(search, trial, rungs(epochs))
         .map(report -> new TrialEndReason.Worse(report.score(), report.epoch()));
   }
 
   /**
-   * Why a script must stop. One that has logged all its values may still be saving its model.
+   * Why a script must stop. One that has logged all its values may still be saving its model. The
+   * rungs may become known late, and one that the trial is well past says little about it.
    *
    * @param values how often a whole trial logs the goal; 0 if that is unknown
    */
   static Optional<TrialEndReason> reasonToStop(Search search, SearchTrial trial, int values) {
     String metric = Objects.requireNonNull(search.spec().goal()).metric();
-    return firstWorse(search, trial, values)
-        .filter(_ -> trial.lastEpoch() < values)
+    int done = trial.lastEpoch();
+    List<Integer> recent = rungs(values).stream().filter(rung -> done < 2L * rung).toList();
+    return firstWorse(search, trial, recent)
+        .filter(_ -> done < values)
         .map(report ->
             new TrialEndReason.WorseScript(metric, report.score().value(), report.epoch()));
   }
 
-  private static Optional<Report> firstWorse(Search search, SearchTrial trial, int epochs) {
+  private static Optional<Report> firstWorse(
+      Search search, SearchTrial trial, List<Integer> rungs) {
     if (search.spec().method() != SearchMethod.ASHA) {
       return Optional.empty();
     }
-    return rungs(epochs).stream()
+    return rungs.stream()
         .flatMap(rung -> trial.reportFrom(rung).filter(own -> isWorse(search, rung, own)).stream())
         .findFirst();
   }

@@ -36,8 +36,12 @@ public final class SearchViews {
 
   private SearchViews() {}
 
-  public static SearchView summary(Search search, RunRegistry registry, Instant now) {
-    return view(search, registry, List.of(), now);
+  public static SearchView summary(
+      Search search,
+      RunRegistry registry,
+      BiFunction<Run, RunRegistry, StateExplanation> reasons,
+      Instant now) {
+    return view(search, registry, List.of(), reasons, now);
   }
 
   /**
@@ -59,11 +63,15 @@ public final class SearchViews {
           .ifPresent(
               run -> trials.add(trial(search, number, trial, run, reasons.apply(run, registry))));
     }
-    return view(search, registry, trials, now);
+    return view(search, registry, trials, reasons, now);
   }
 
   private static SearchView view(
-      Search search, RunRegistry registry, List<TrialView> trials, Instant now) {
+      Search search,
+      RunRegistry registry,
+      List<TrialView> trials,
+      BiFunction<Run, RunRegistry, StateExplanation> reasons,
+      Instant now) {
     SearchSpec spec = search.spec();
     Optional<TrainingSpec> training = spec.run().asTraining();
     Optional<ScriptTrials> scripts =
@@ -74,7 +82,8 @@ public final class SearchViews {
         best.map(BestTrial::run)
             .or(() -> bestScript.flatMap(trial -> registry.find(trial.runId())));
     Optional<StateExplanation> obstacle =
-        scripts.flatMap(all -> all.reasonToGiveUp().or(() -> waitReason(search, trials)));
+        scripts.flatMap(
+            all -> all.reasonToGiveUp().or(() -> waitReason(search, registry, reasons)));
     Search.End end = search.end();
     return new SearchView(
         search.id(),
@@ -116,12 +125,13 @@ public final class SearchViews {
   }
 
   /** The reason of a queued trial, such as a missing permission, if no other is active. */
-  private static Optional<StateExplanation> waitReason(Search search, List<TrialView> trials) {
-    List<TrialView> active = trials.stream().filter(trial -> !trial.state().isTerminal()).toList();
+  private static Optional<StateExplanation> waitReason(
+      Search search, RunRegistry registry, BiFunction<Run, RunRegistry, StateExplanation> reasons) {
+    List<Run> active = active(search, registry);
     return active.stream()
-        .filter(trial -> active.size() == 1 && trial.state() == RunState.QUEUED)
-        .filter(_ -> search.end() == null && search.phase() == Search.Phase.RUNNING)
-        .map(trial -> new StateExplanation(trial.reason(), trial.codedReason()))
+        .filter(run -> active.size() == 1 && run.state() == RunState.QUEUED)
+        .filter(_ -> search.phase() == Search.Phase.RUNNING)
+        .map(run -> reasons.apply(run, registry))
         .findFirst();
   }
 

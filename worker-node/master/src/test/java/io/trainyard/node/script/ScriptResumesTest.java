@@ -186,6 +186,7 @@ class ScriptResumesTest {
     assertThat(run().spec().asScript().orElseThrow().command())
         .containsExactly("python", "train.py", "--token", "secret", "--fast");
     assertThat(script().addedArguments()).containsExactly("--token", Secrets.MASK, "--fast");
+    assertThat(script().submittedCommand()).hasSize(script().spec().command().size() - 3);
   }
 
   @Test

@@ -32,6 +32,17 @@ class ScriptTrialsTest {
   private final SearchScenario scenario = new SearchScenario(journal);
 
   @Test
+  void doesNotStopANearlyFinishedTrialForItsFirstValues() {
+    scenario.submitted(SearchScenario.scriptSpec(3, null));
+    log(5, 5, 5, 5, 5, 5, 5, 5, 5);
+    log(1, 2, 3, 4, 5, 6, 7, 8);
+    log(1, 2, 3, 4);
+    end(1, RunState.SUCCEEDED);
+
+    assertThat(decide(0)).extracting("runId").containsExactly("t3");
+  }
+
+  @Test
   void keepsOneTrialInTheQueueAndShowsNoSecret() {
     scenario.submitted(SearchScenario.scriptSpec(5, null));
 

@@ -1,11 +1,12 @@
 package io.trainyard.contract.internal.runs;
 
+import io.trainyard.contract.run.RunView;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -25,12 +26,18 @@ public record FieldCondition(RunField field, Predicate<Object> present, boolean 
    * takes a range {@code a..b}. Returns empty without an operand, or if a limit is no number.
    */
   public static Optional<FieldCondition> parse(RunField field, String text) {
+    return parse(field, text, false);
+  }
+
+  /** With {@code decimalComma}, "64,32" is both a number and a list. */
+  public static Optional<FieldCondition> parse(RunField field, String text, boolean decimalComma) {
     Matcher form = FORM.matcher(text.strip());
     if (!form.matches() || form.group(2).isBlank()) {
       return Optional.empty();
     }
     String operator = form.group(1);
-    String operand = form.group(2).strip();
+    String typed = form.group(2).strip();
+    String operand = decimalComma ? typed.replaceAll("(?<=\\d),(?=\\d)", ".") : typed;
     Optional<Predicate<Object>> test =
         switch (operator) {
           case "<" -> limit(operand).map(limit -> value -> number(value) < limit);
@@ -38,10 +45,15 @@ public record FieldCondition(RunField field, Predicate<Object> present, boolean 
           case ">" -> limit(operand).map(limit -> value -> number(value) > limit);
           case ">=" -> limit(operand).map(limit -> value -> number(value) >= limit);
           case "~" -> Optional.of(value -> lowerCase(value).contains(lowerCase(operand)));
-          case "!=" -> Optional.of(equalTo(field, operand).negate());
-          default -> Optional.of(equalTo(field, operand));
+          case "!=" -> Optional.of(equalTo(field, operand).or(equalTo(field, typed)).negate());
+          default -> Optional.of(equalTo(field, operand).or(equalTo(field, typed)));
         };
     return test.map(present -> new FieldCondition(field, present, operator.equals("!=")));
+  }
+
+  /** A score that is no share counts as missing, or a high loss would meet {@code >0.9}. */
+  public boolean accepts(RunView run, @Nullable Object value) {
+    return accepts(field == RunField.Fact.SCORE && !RunField.Fact.scoreIsShare(run) ? null : value);
   }
 
   public boolean accepts(@Nullable Object value) {
@@ -53,11 +65,20 @@ public record FieldCondition(RunField field, Predicate<Object> present, boolean 
         Stream.of(operand.split("\\.\\.", 2)).flatMap(end -> limit(end).stream()).sorted().toList();
     if (field == RunField.Fact.TAGS) {
       return tags -> (", " + tags + ", ").contains(", " + operand + ", ");
+    } else if (ends.size() == 2) {
+      return value -> number(value) >= ends.get(0) && number(value) <= ends.get(1);
     }
-    FieldValue wanted = Objects.requireNonNull(FieldValue.of(operand));
-    return ends.size() == 2
-        ? value -> number(value) >= ends.get(0) && number(value) <= ends.get(1)
-        : value -> FieldValue.order(false).compare(wanted, FieldValue.of(value)) == 0;
+    double wanted = limit(operand).orElse(Double.NaN);
+    return value ->
+        value instanceof Instant time
+            ? LocalDate.ofInstant(time, ZoneId.systemDefault()).toString().equals(operand)
+            : number(value) == wanted || spelling(value).equalsIgnoreCase(spelling(operand));
+  }
+
+  /** A text or a list without the blanks after its commas. */
+  private static String spelling(Object value) {
+    FieldValue key = FieldValue.of(value);
+    return key == null || key.isNumber() ? value.toString() : key.text().replaceAll(", +", ",");
   }
 
   /** A number, a percentage, or the start of a day in this computer's time zone. */

@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.runs;
 import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.ScriptWork;
 import io.trainyard.contract.run.TrainingWork;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptView;
@@ -157,6 +158,12 @@ public sealed interface RunField {
           .thenComparing(descending ? bestFirst : bestFirst.reversed());
     }
 
+    static boolean scoreIsShare(RunView run) {
+      return run.script() == null
+          ? run.work().scoreMetric().isShare()
+          : Score.accuracyOf(scoreOf(run)) != null;
+    }
+
     private static @Nullable Score scoreOf(RunView run) {
       return run.script() == null ? run.testScore() : run.script().summary().score();
     }
@@ -167,6 +174,20 @@ public sealed interface RunField {
     @Override
     public @Nullable Object valueOf(RunView run) {
       return run.work().setting(id);
+    }
+  }
+
+  /** A word such as "epochs": a script's setting of that name, or else the field of a training. */
+  record ByKind(RunField own) implements RunField {
+    @Override
+    public String id() {
+      return own.id();
+    }
+
+    @Override
+    public @Nullable Object valueOf(RunView run) {
+      Object ofScript = run.work().setting(ScriptWork.CONFIG + id());
+      return run.script() != null && ofScript != null ? ofScript : own.valueOf(run);
     }
   }
 

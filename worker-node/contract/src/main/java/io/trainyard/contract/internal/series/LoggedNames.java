@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.series;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,6 @@ public final class LoggedNames {
 
   private static final Set<String> COSTS =
       Set.of(
-          "loss",
           "error",
           "err",
           "mae",
@@ -34,7 +34,14 @@ public final class LoggedNames {
           "nll",
           "wer",
           "cer",
-          "fid");
+          "fid",
+          "merror",
+          "mape",
+          "smape",
+          "msle",
+          "rmsle",
+          "crossentropy",
+          "bpc");
 
   private LoggedNames() {}
 
@@ -53,7 +60,11 @@ public final class LoggedNames {
 
   /** Whether the name is that of a loss or an error. Other metrics count as better when higher. */
   public static boolean lowerIsBetter(String name) {
-    return words(name).stream().anyMatch(COSTS::contains);
+    List<String> words = words(name);
+    return Collections.indexOfSubList(words, List.of("cross", "entropy")) >= 0
+        || words.stream()
+            .anyMatch(
+                word -> COSTS.contains(word) || (word.endsWith("loss") && !word.equals("gloss")));
   }
 
   /** What is measured: "loss" for both "train/loss" and "val_loss_epoch". */
