@@ -237,7 +237,7 @@ class Cluster:
         """
         conditions = [where] if isinstance(where, str) else list(where)
         asked = {"sort": sort, "reverse": reverse or None, "project": project, "where": conditions}
-        script = {"model": "script", "dataset": None, "hyperparameters": {}}
+        script: Json = {"model": "script", "dataset": None, "hyperparameters": {}}
         listed = self._all_runs(filters | asked)
         return self._frame([run | script if "script" in run else run for run in listed], mine)
 
