@@ -10,13 +10,12 @@ public final class CodeLine extends HBox {
   public CodeLine(Translations texts, String code) {
     super(
         8,
-        LabelFactory.of(code, "mono"),
+        LabelFactory.wrapped(code, "mono"),
         Buttons.icon(
             Material2AL.CONTENT_COPY,
             texts.get("script.copy", code),
             () -> ClipboardText.copy(code)));
     getStyleClass().add("code-line");
-    setMinWidth(USE_PREF_SIZE);
-    setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    setMaxWidth(USE_PREF_SIZE);
   }
 }

@@ -25,7 +25,10 @@ public enum DisplayedState {
   CANCELLED;
 
   private static final Set<String> STOPPED_BY_SEARCH =
-      Set.of(ReasonCode.WORSE_TRIAL.name(), ReasonCode.STOPPED_BY_SEARCH.name());
+      Set.of(
+          ReasonCode.WORSE_TRIAL.name(),
+          ReasonCode.WORSE_SCRIPT_TRIAL.name(),
+          ReasonCode.STOPPED_BY_SEARCH.name());
 
   public static DisplayedState of(RunView run) {
     return of(run.state(), run.codedReason());

@@ -83,7 +83,7 @@ final class ColumnChooser {
   }
 
   private void fill() {
-    List<String> words = List.of(search.getText().toLowerCase(Locale.ROOT).split(" ", -1));
+    List<String> words = List.of(search.getText().toLowerCase(Locale.ROOT).split("[ _-]", -1));
     list.getItems()
         .setAll(
             all.stream()

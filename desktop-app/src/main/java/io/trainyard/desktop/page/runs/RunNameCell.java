@@ -44,7 +44,7 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
     group.setAlignment(Pos.CENTER_LEFT);
     group.setMinWidth(0);
     setGraphicTextGap(8);
-    script.maxWidthProperty().bind(widthProperty().multiply(0.55));
+    script.maxWidthProperty().bind(widthProperty().multiply(0.45));
   }
 
   @Override
@@ -64,7 +64,8 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
     if (shown == null) {
       setText(texts.title(entry));
       // A short or narrow list has no columns for the model and the progress.
-      if (entry.run().script() != null) {
+      // A trial's search names its script, and its long name needs the room.
+      if (entry.run().script() != null && entry.run().trial() == null) {
         String step = texts.progressText(entry);
         script.setText(
             texts.texts().modelNames().of(entry.run())

@@ -132,7 +132,7 @@ public final class RequestJsonReader {
     for (String name : path.subList(0, path.size() - 1)) {
       object = typeOf(name, object);
     }
-    if (type.getPackage().equals(ScriptReport.class.getPackage())) {
+    if (type.getPackage().equals(ScriptReport.class.getPackage()) || path.contains("script")) {
       return formOf(typeOf(path.getLast(), object));
     }
     if (type == VersionRequest.class) {
@@ -154,6 +154,8 @@ public final class RequestJsonReader {
       return "given in the form that /docs shows";
     } else if (type.isEnum()) {
       return "one of " + Arrays.toString(type.getEnumConstants()).replaceAll("[\\[\\]]", "");
+    } else if (type == boolean.class) {
+      return "true or false";
     } else if (type.isRecord() || type == Map.class) {
       return "an object";
     }

@@ -50,7 +50,8 @@ class SeriesRouteTest extends MasterRoutesFixture {
     HttpResponse<String> answer =
         node.send(node.request(PATH + "run=a&name=loss&x=metric:lr").header("Accept", "text/csv"));
 
-    assertThat(answer.body().lines()).containsExactly("run,step,time,value,x", "a,7,1.5,-0.5,0.25");
+    assertThat(answer.body().lines())
+        .containsExactly("run,name,step,time,value,x", "a,,7,1.5,-0.5,0.25");
   }
 
   @ParameterizedTest

@@ -126,6 +126,7 @@ public final class ScriptRules {
     ScriptEnd end = event.end();
     boolean requested =
         phase instanceof RunPhase.Owned owned && owned.intent() == RunPhase.Intent.CANCEL;
+    StateExplanation asked = phase instanceof RunPhase.Owned owned ? owned.why() : null;
     RunState state = requested && end.state() == RunState.FAILED ? RunState.CANCELLED : end.state();
     Run closed =
         context
@@ -142,7 +143,7 @@ public final class ScriptRules {
     if (state == RunState.SUCCEEDED) {
       return context.ended(closed, new RunPhase.Completed(), PlainRunReasons.SUCCEEDED);
     } else if (state == RunState.CANCELLED) {
-      return context.cancelled(closed, requested ? null : cancellation(end.reason()));
+      return context.cancelled(closed, requested ? asked : cancellation(end.reason()));
     }
     RunError error = failure(event);
     return context.ended(closed, new RunPhase.Failed(error), error.message());

@@ -2,6 +2,7 @@ package io.trainyard.node.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
@@ -73,6 +74,22 @@ class ScriptRulesTest {
     assertThat(scenario.run("shutDown").state()).isEqualTo(RunState.FAILED);
     assertThat(scenario.run("cancelled").state()).isEqualTo(RunState.CANCELLED);
     assertThat(scenario.registry().dispatched()).isEmpty();
+  }
+
+  @Test
+  void aTrialThatItsSearchHasStoppedKeepsTheReason() {
+    Owner owner = scenario.worker("worker-1");
+    var why = new TrialEndReason.WorseScript("loss", 2.5, 1);
+
+    scenario
+        .script("trial", "alice", 0)
+        .opened("trial", 1)
+        .then(new JournalEvent.Claimed("trial", 1, owner))
+        .then(new JournalEvent.Started("trial", 1, owner, 0, RunScenario.START, RunScenario.START))
+        .then(new CancelRequested("trial", why.sentence(), why.coded()))
+        .then(RunScenario.end("trial", RunState.CANCELLED, 143));
+
+    assertThat(RunViews.of(scenario.run("trial"), null, null).codedReason()).isEqualTo(why.coded());
   }
 
   @Test

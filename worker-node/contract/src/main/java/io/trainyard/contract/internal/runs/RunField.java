@@ -88,6 +88,8 @@ public sealed interface RunField {
     return settings(runs).stream()
         .filter(setting -> !Set.of("command", "commit").contains(setting.id()))
         .filter(setting -> setting.differsAmong(runs))
+        // What Trainyard has found often repeats an argument, such as the learning rate.
+        .sorted(Comparator.comparing(setting -> setting.id().startsWith("config.auto/")))
         .toList();
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.SeriesPage;
 import io.trainyard.contract.telemetry.SeriesQuery;
 import io.trainyard.node.http.HttpLimits;
@@ -19,6 +20,9 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The route for one metric of several runs. CSV is written while it is sent. */
@@ -72,9 +76,12 @@ public record SeriesRoute(Series series, Runs runs, RequestExecutor executor, Ht
   }
 
   private void writeCsv(SeriesQuery query, OutputStream out) throws IOException {
+    Map<String, RunView> named = new HashMap<>();
+    query.runIds().forEach(id -> named.put(id, runs.find(id)));
     CsvColumns<Series.Value> columns =
         new CsvColumns<Series.Value>()
             .add("run", Series.Value::runId)
+            .add("name", value -> Objects.requireNonNull(named.get(value.runId())).name())
             .add("step", Series.Value::step)
             .add("time", Series.Value::seconds)
             .add("value", Series.Value::value);

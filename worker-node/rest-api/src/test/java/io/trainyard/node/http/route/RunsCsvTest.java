@@ -57,6 +57,6 @@ class RunsCsvTest {
                 + "submittedAt,startedAt,endedAt,metric,validationScore,testScore,estimate,low,high,"
                 + "baseline,modelId,trainedEpochs,"
                 + settings
-                + ",submittedBy");
+                + ",submittedBy,project");
   }
 }

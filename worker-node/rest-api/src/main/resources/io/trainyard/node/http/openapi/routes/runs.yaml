@@ -249,7 +249,7 @@ routes:
       Returns the logged values in a range of the x axis, and one neighbour beyond each end. If they
       are more than `points`, it keeps the lowest and the highest of each group of neighbours, and
       `exact` is false. Runs that lack the metric are left out. With `Accept: text/csv`, the answer
-      has every value in the range, in the columns `run`, `step`, `time`, `value`, and `x` if that
+      has every value in the range, in the columns `run`, `name`, `step`, `time`, `value`, and `x` if that
       is a metric.
     query:
       - name: run

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.run.media;
+package io.trainyard.desktop.shared.media;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.run.media;
+package io.trainyard.desktop.shared.media;
 
 import io.trainyard.desktop.chart.HistogramPlot;
 import io.trainyard.desktop.context.PageContext;

@@ -1,7 +1,7 @@
-package io.trainyard.desktop.page.run.media;
+package io.trainyard.desktop.shared.media;
 
 import io.trainyard.desktop.control.LabelFactory;
-import io.trainyard.desktop.page.run.media.MediaContent.Tile;
+import io.trainyard.desktop.shared.media.MediaContent.Tile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;

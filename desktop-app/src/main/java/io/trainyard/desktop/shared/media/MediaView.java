@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.run.media;
+package io.trainyard.desktop.shared.media;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.RunMedia.Series;
@@ -6,7 +6,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
-import io.trainyard.desktop.page.run.media.MediaViewModel.Choice;
+import io.trainyard.desktop.shared.media.MediaViewModel.Choice;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.beans.binding.BooleanBinding;

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.page.run.media;
+package io.trainyard.desktop.shared.media;
 
 import io.trainyard.client.ScriptsClient;
 import io.trainyard.contract.run.RunView;
