@@ -22,12 +22,19 @@ QUERIES = [
 ]
 
 
-def add_run(number: int) -> None:
+def add_run(master: httpx.Client, number: int) -> None:
+    """Uses the routes that `init` uses, which would wait half a second for each run."""
     values = random.Random(number)
-    config = {f"setting{i}": values.random() if i < 10 else i for i in range(30)}
-    with trainyard.init(f"sorted-{number}", config, project=PROJECT, patience=600) as run:
-        for step in range(3):
-            run.log({f"val/metric{i}": values.random() for i in range(20)}, step)
+    config = {f"setting{i}": str(values.random() if i < 10 else i) for i in range(30)}
+    points = [
+        {"step": step, "at": 0, "values": {f"val/metric{i}": values.random() for i in range(20)}}
+        for step in range(3)
+    ]
+    script = {"script": {"command": ["sort_runs.py"], "project": PROJECT}}
+    run = master.post("/api/v1/scripts", json=script).raise_for_status().json()["runId"]
+    batch = {"sequence": 1, "points": points, "config": config}
+    master.post(f"/api/v1/runs/{run}/batches", json={"batches": [batch]}).raise_for_status()
+    master.post(f"/api/v1/runs/{run}/end", json={"state": "SUCCEEDED"}).raise_for_status()
 
 
 def timed(master: httpx.Client, query: dict[str, str]) -> tuple[float, int]:
@@ -45,7 +52,7 @@ def main() -> None:
     headers = {"Authorization": f"Bearer {token.read_text().strip()}"}
     with httpx.Client(base_url=address, headers=headers, timeout=60, trust_env=False) as master:
         for number in range(timed(master, {})[1], wanted):
-            add_run(number)
+            add_run(master, number)
         for query in QUERIES:
             first, total = timed(master, query)
             median = statistics.median(timed(master, query)[0] for _ in range(9))
