@@ -7,6 +7,8 @@ import argparse
 import random
 import statistics
 import time
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
 import httpx
 import trainyard
@@ -51,8 +53,8 @@ def main() -> None:
     address, token = trainyard.local.find()
     headers = {"Authorization": f"Bearer {token.read_text().strip()}"}
     with httpx.Client(base_url=address, headers=headers, timeout=60, trust_env=False) as master:
-        for number in range(timed(master, {})[1], wanted):
-            add_run(master, number)
+        with ThreadPoolExecutor(4) as threads:
+            list(threads.map(partial(add_run, master), range(timed(master, {})[1], wanted)))
         for query in QUERIES:
             first, total = timed(master, query)
             median = statistics.median(timed(master, query)[0] for _ in range(9))

@@ -66,8 +66,8 @@ public sealed interface SearchRange {
     private static final int USUAL_DIGITS = 3;
 
     /** A search of trainings needs these digits to draw the same values in a replay. */
-    public DecimalRange(double min, double max) {
-      this(min, max, USUAL_DIGITS);
+    static DecimalRange of(double min, double max) {
+      return new DecimalRange(min, max, USUAL_DIGITS);
     }
 
     /** A narrow range such as 0.99..0.999 gets more digits, or it would have few values. */
@@ -182,7 +182,7 @@ public sealed interface SearchRange {
     }
     return whole
         ? new WholeRange(min.longValue(), max.longValue())
-        : new DecimalRange(min.doubleValue(), max.doubleValue());
+        : DecimalRange.of(min.doubleValue(), max.doubleValue());
   }
 
   private static SearchRange options(HyperparameterDefinition<?> hyperparameter, String text) {

@@ -80,8 +80,7 @@ class CommandTemplateTest {
   @Test
   void readsRangesAndOptions() {
     assertThat(SearchRange.parse("v", "16..256")).isEqualTo(new SearchRange.WholeRange(16, 256));
-    assertThat(SearchRange.parse("v", "1e-4 .. 1"))
-        .isEqualTo(new SearchRange.DecimalRange(1e-4, 1));
+    assertThat(SearchRange.parse("v", "1e-4 .. 1")).isEqualTo(SearchRange.DecimalRange.of(1e-4, 1));
     assertThat(SearchRange.parse("v", "../a, 007"))
         .isEqualTo(new SearchRange.Options(List.of("../a", "007")));
     assertThatThrownBy(() -> SearchRange.parse("v", "0..1")).hasMessageContaining("0.0..1.0");

@@ -32,7 +32,7 @@ class SearchSpaceTest {
 
   @Test
   void readsRangesAndOptionsByKeyOrOption() {
-    assertThat(range("learning-rate", "0.0001..0.01")).isEqualTo(new DecimalRange(0.0001, 0.01));
+    assertThat(range("learning-rate", "0.0001..0.01")).isEqualTo(DecimalRange.of(0.0001, 0.01));
     assertThat(range("batchSize", "16..256")).isEqualTo(new WholeRange(16, 256));
     assertThat(range("dropout", "0, 0.2,0.5")).isEqualTo(new Options(List.of(0.0, 0.2, 0.5)));
     assertThat(range("units", "64,32/128"))
@@ -43,10 +43,10 @@ class SearchSpaceTest {
 
   @Test
   void rangesOverAFactorOfTenAreLogarithmic() {
-    assertThat(new DecimalRange(0.0001, 0.01).at(0.5)).isEqualTo(0.001);
+    assertThat(DecimalRange.of(0.0001, 0.01).at(0.5)).isEqualTo(0.001);
     assertThat(new WholeRange(1, 99).at(0.5)).isEqualTo(10L);
-    assertThat(new DecimalRange(0.1, 0.5).at(0.5)).isEqualTo(0.3);
-    assertThat(new DecimalRange(0, 0.5).at(0.5)).as("from 0, it cannot be").isEqualTo(0.25);
+    assertThat(DecimalRange.of(0.1, 0.5).at(0.5)).isEqualTo(0.3);
+    assertThat(DecimalRange.of(0, 0.5).at(0.5)).as("from 0, it cannot be").isEqualTo(0.25);
   }
 
   @ParameterizedTest
