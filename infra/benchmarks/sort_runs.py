@@ -25,7 +25,7 @@ QUERIES = [
 
 
 def add_run(master: httpx.Client, number: int) -> None:
-    """Uses the routes that `init` uses, which would wait half a second for each run."""
+    """Uses the routes that `init` uses, without its thread and its spool."""
     values = random.Random(number)
     config = {f"setting{i}": str(values.random() if i < 10 else i) for i in range(30)}
     points = [

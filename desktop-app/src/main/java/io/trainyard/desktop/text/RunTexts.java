@@ -151,14 +151,4 @@ public record RunTexts(Translations texts) {
   public static Instant endedAt(RunView run) {
     return Objects.requireNonNullElse(run.endedAt(), run.since());
   }
-
-  /** The time from the start to the end or until now; empty before the start. */
-  public static Optional<Duration> duration(RunView run, Instant now) {
-    Instant started = run.startedAt();
-    Instant ended = run.endedAt();
-    if (started == null) {
-      return Optional.empty();
-    }
-    return Optional.of(Duration.between(started, ended == null ? now : ended));
-  }
 }

@@ -1,5 +1,8 @@
 package io.trainyard.desktop.page;
 
+import io.trainyard.contract.script.Resumption;
+import io.trainyard.contract.run.AttemptView;
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
@@ -64,6 +67,26 @@ public final class SampleScripts {
         });
   }
 
+  /** It ran for a minute, and a day later for half a minute. */
+  public static RunView resumed(String id) {
+    Instant first = Instant.EPOCH;
+    Instant second = first.plus(Duration.ofDays(1));
+    var resumption = new Resumption(1, 0, 1, new Resumption.Steps(0, 0), 60_000, List.of(), List.of());
+    return run(
+        id,
+        RunState.SUCCEEDED,
+        json -> {
+          json.put("attempt", 2).putPOJO("startedAt", first).putPOJO("endedAt", second.plusSeconds(30));
+          json.putPOJO("attempts", List.of(attempt(1, first, 60), attempt(2, second, 30)));
+          json.withObject("/script").putPOJO("resumed", resumption);
+        });
+  }
+
+  private static AttemptView attempt(int number, Instant start, int seconds) {
+    return new AttemptView(
+        number, "laptop", "SUCCEEDED", null, start, start, start.plusSeconds(seconds), null, null, null, null);
+  }
+
   public static RunView silent(String id) {
     return run(
         id,
@@ -80,9 +103,14 @@ public final class SampleScripts {
   /** Without data, it is what the history has of a batch. */
   public static Metric.Iteration batch(
       long sequence, @Nullable NetworkSample sample, @Nullable ScriptData data) {
+    return batch(1, sequence, sample, data);
+  }
+
+  public static Metric.Iteration batch(
+      int attempt, long sequence, @Nullable NetworkSample sample, @Nullable ScriptData data) {
     return new Metric.Iteration(
         "s",
-        1,
+        attempt,
         sequence,
         "laptop",
         1,

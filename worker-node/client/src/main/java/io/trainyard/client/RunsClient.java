@@ -228,6 +228,12 @@ public final class RunsClient {
     calls.forEach(Call.of(Route.RUN_METRICS, runId), "metrics", Metric.class, action);
   }
 
+  /** The same for one attempt, including the metrics that no longer count. */
+  public void forEachMetric(String runId, int attempt, Consumer<Metric> action) {
+    Call call = Call.of(Route.RUN_METRICS, runId).query("attempt", attempt);
+    calls.forEach(call, "metrics", Metric.class, action);
+  }
+
   /**
    * The layers of a run's network, their statistics so far, and what keeps it from learning. Takes
    * about the same time for a run of any length.

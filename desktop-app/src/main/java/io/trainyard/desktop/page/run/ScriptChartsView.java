@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.run;
 
+import javafx.scene.Node;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
@@ -47,7 +48,8 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
   private int first;
   private boolean active;
 
-  ScriptChartsView(PageContext context) {
+  /** The further controls stand at the start of the tool bar. */
+  ScriptChartsView(PageContext context, Node... further) {
     super(4);
     this.texts = context.texts();
     this.preferences = new ChartPreferences(context.preferences(), "script.view", settings);
@@ -66,7 +68,9 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
     filter.setAccessibleText(texts.get("script.filter"));
     filter.textProperty().addListener(any -> turnTo(0));
     setVgrow(grid, Priority.ALWAYS);
-    getChildren().addAll(grid, factory.toolBar(pager));
+    HBox start = LabelFactory.line(8, further);
+    start.getChildren().add(pager);
+    getChildren().addAll(grid, factory.toolBar(start));
   }
 
   /** Call it often: it takes new names and the latest values. */

@@ -51,7 +51,7 @@ record ScriptKeyFigures(
     String computer = script.spec().job() == null ? script.spec().computer() : run.worker();
     return new KeyFigure(
         texts.get("run.figure.took"),
-        RunTexts.duration(run, now).map(texts.formats()::duration).orElse(LocalFormats.NONE),
+        run.duration(now).map(texts.formats()::duration).orElse(LocalFormats.NONE),
         exitCode != null
             ? texts.get("script.exitCode", exitCode.toString())
             : Objects.requireNonNullElse(computer, ""));

@@ -28,6 +28,7 @@ final class ScriptTrainingView extends VBox implements AutoCloseable {
   private final KeyFiguresCard figures = new KeyFiguresCard();
   private final VBox problem = new VBox();
   private final QueuedRunView queued;
+  private final AttemptChoice attempts;
   private final ScriptChartsView charts;
   private final Node empty;
   private final Node loading;
@@ -37,7 +38,8 @@ final class ScriptTrainingView extends VBox implements AutoCloseable {
     this.context = context;
     this.texts = context.texts();
     this.queued = new QueuedRunView(texts);
-    this.charts = new ScriptChartsView(context);
+    this.attempts = new AttemptChoice(context);
+    this.charts = new ScriptChartsView(context, attempts);
     this.empty =
         new EmptyStatePanel(
             Material2OutlinedMZ.SHOW_CHART,
@@ -59,7 +61,8 @@ final class ScriptTrainingView extends VBox implements AutoCloseable {
     loading.setVisible(!logged && !script.summary().latest().isEmpty());
     figures.show(
         new ScriptKeyFigures(texts, run, script, telemetry, context.clock().instant()).all());
-    charts.show(telemetry.script(), ComparisonCharts.origin(run));
+    AttemptChoice.Shown shown = attempts.follow(run, telemetry.script());
+    charts.show(shown.curves(), shown.originMillis());
     figures.setVisible(!waits && !loading.isVisible());
     charts.setVisible(logged);
     empty.setVisible(!waits && !logged && !loading.isVisible());

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.shared.curves;
 
+import java.time.Duration;
+import io.trainyard.desktop.context.PageContext;
 import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.script.ScriptData;
@@ -27,6 +29,8 @@ public final class ScriptCurves {
   /** When the batches arrived, because the sample has no times. */
   private final PointSeries batches = new PointSeries();
 
+  private @Nullable Metric latest;
+  private long pausedMillis;
   private SeriesSample sample = new SeriesSample();
   private List<String> names = List.of();
   private @Nullable String loss;
@@ -73,7 +77,7 @@ public final class ScriptCurves {
       if (value != null && divisor == 1 && isPercent(value)) {
         refill();
       } else if (value != null) {
-        put(point.step(), point.at(), value, value);
+        put(point.step(), point.at() - pausedMillis, value, value);
       }
     }
 
@@ -87,6 +91,17 @@ public final class ScriptCurves {
       goesBack |= step < lastStep;
       lastStep = step;
     }
+  }
+
+  /** Loads all that one attempt has logged. Blocking. */
+  public static ScriptCurves ofAttempt(PageContext context, String runId, int attempt) {
+    ScriptCurves curves = new ScriptCurves();
+    context.client().runs().forEachMetric(runId, attempt, metric -> {
+      if (metric instanceof Metric.Iteration batch && batch.script() != null) {
+        curves.add(batch, batch.script());
+      }
+    });
+    return curves;
   }
 
   /**
@@ -115,6 +130,7 @@ public final class ScriptCurves {
   /** Takes the master's curves, unless the live ones have come as far. */
   synchronized void set(RunSeries stored, List<Metric> history) {
     if (stored.sequence() > sample.sequence()) {
+      clearTimes();
       history.forEach(this::addTime);
       loss = stored.loss();
       validationLoss = stored.validationLoss();
@@ -142,12 +158,23 @@ public final class ScriptCurves {
     }
   }
 
+  /** Leaves out the pauses between attempts, as Compare does. */
   private void addTime(Metric batch) {
-    batches.add(new Point(1, batch.iteration(), batch.at().toEpochMilli(), 0));
+    if (latest != null && batch.attempt() > latest.attempt()) {
+      pausedMillis += Duration.between(latest.at(), batch.at()).toMillis();
+    }
+    latest = batch;
+    batches.add(new Point(1, batch.iteration(), batch.at().toEpochMilli() - pausedMillis, 0));
+  }
+
+  private void clearTimes() {
+    batches.clear();
+    latest = null;
+    pausedMillis = 0;
   }
 
   synchronized void clear() {
-    batches.clear();
+    clearTimes();
     restart(new SeriesSample());
   }
 

@@ -69,7 +69,7 @@ public record RunEntryTexts(Translations texts) {
   /** The time from the start to the end or until now; empty for runs with the same setting. */
   public Optional<Duration> duration(RunEntry entry, Instant now) {
     if (entry.group() == null) {
-      return RunTexts.duration(entry.run(), now);
+      return entry.run().duration(now);
     }
     return Optional.ofNullable(entry.group().search())
         .map(search -> {

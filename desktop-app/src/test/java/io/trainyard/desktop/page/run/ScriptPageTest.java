@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.desktop.shared.curves.ScriptCurves;
+import io.trainyard.contract.telemetry.MetricHistory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.api.Route;
@@ -229,6 +231,32 @@ class ScriptPageTest {
 
     assertThat(seen.get(0)).contains("5–8 of 500", "m4  NaN", "m7  7").doesNotContain("m0  0");
     assertThat(seen.get(1)).contains("1–1 of 1", "m499  499").doesNotContain("m7  7");
+  }
+
+  @Test
+  void showsThePointsOfAnAttemptThatALaterOneHasReplaced() throws Exception {
+    master.onQuery(
+        RUN + "/metrics",
+        _ -> new MetricHistory("s", 0, List.of(SampleScripts.batch(1, 500, Map.of("f1", 7.0))), null));
+    RunView run = SampleScripts.resumed("s");
+
+    AttemptChoice.Shown shown =
+        WindowThread.get(() -> {
+          AttemptChoice choice = new AttemptChoice(window.context(cluster, folder));
+          var _ = choice.follow(run, new ScriptCurves());
+          assertThat(choice.isVisible()).isTrue();
+          choice.getSelectionModel().select(1);
+          window.tasks().doAll();
+          return choice.follow(run, new ScriptCurves());
+        });
+
+    assertThat(master.query(RUN + "/metrics")).isEqualTo("attempt=1");
+    assertThat(shown.curves().last("f1")).isEqualTo(7);
+  }
+
+  @Test
+  void theDurationOfAResumedScriptLeavesOutThePause() {
+    assertThat(SampleScripts.resumed("s").took()).isEqualTo(60 + 30);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.curves;
 
+import io.trainyard.contract.script.ScriptPoint;
 import static io.trainyard.desktop.page.SampleScripts.batch;
 import static io.trainyard.desktop.page.SampleScripts.series;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,6 +65,16 @@ class ScriptCurvesTest {
     telemetry.series(series(3, 3.0, 2.0, 1.0), List.of());
 
     assertThat(values(telemetry.trainingLoss())).containsExactly(3.0, 2.0, 1.0);
+  }
+
+  @Test
+  void theTimeLeavesOutThePauseBeforeAFurtherAttempt() {
+    log(5, 0, "loss", 2);
+    var point = new ScriptPoint(1, 9_000_000, Map.of("loss", 1.0));
+
+    telemetry.metrics(List.of(batch(2, 9_000, null, new ScriptData(List.of(point), null, "loss", null))));
+
+    assertThat(telemetry.trainingLoss().get(1).atMillis()).isEqualTo(5_000);
   }
 
   @Test

@@ -65,7 +65,7 @@ public record Outcome(
         Score.accuracyOf(run.testScore()),
         result == null ? null : result.testLoss(),
         speed(result, series),
-        seconds(run),
+        run.took(),
         EarlyStopping.epochOf(run),
         curve(ScoreMetric.ERROR, scores.flatMap(all -> all.curve(RunSeries.VALIDATION_ERROR))),
         Score.errorOf(run.testScore()),
@@ -82,12 +82,6 @@ public record Outcome(
       return result.imagesPerSecond();
     }
     return series.curve(RunSeries.SPEED).map(RunSeries.Curve::last).orElse(null);
-  }
-
-  private static @Nullable Double seconds(RunView run) {
-    Instant from = run.startedAt();
-    Instant to = run.endedAt();
-    return from == null || to == null ? null : Duration.between(from, to).toMillis() / 1000.0;
   }
 
   public @Nullable Score testScore() {

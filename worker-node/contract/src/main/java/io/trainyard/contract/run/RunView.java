@@ -1,5 +1,7 @@
 package io.trainyard.contract.run;
 
+import io.trainyard.contract.script.Resumption;
+import java.time.Duration;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trainyard.contract.error.CodedReason;
@@ -101,6 +103,29 @@ public record RunView(
         ofProject,
         ranges,
         work);
+  }
+
+  /**
+   * The time from the start to the end, or else until now; empty before the start. A script may be
+   * resumed days later, so only its attempts count.
+   */
+  public Optional<Duration> duration(Instant now) {
+    Instant end = endedAt == null ? now : endedAt;
+    Resumption resumed = work instanceof ScriptWork own ? own.script().resumed() : null;
+    if (resumed == null) {
+      return Optional.ofNullable(startedAt).map(start -> Duration.between(start, end));
+    }
+    Instant again = attempt > resumed.afterAttempt() ? attempts.getLast().startedAt() : null;
+    return Optional.of(
+        Duration.between(again == null ? end : again, end).plusMillis(resumed.tookMillis()));
+  }
+
+  /** The duration in seconds; null until the run has ended. */
+  public @Nullable Double took() {
+    return Optional.ofNullable(endedAt)
+        .flatMap(this::duration)
+        .map(time -> time.toMillis() / 1000.0)
+        .orElse(null);
   }
 
   public Optional<TrainingWork> asTraining() {

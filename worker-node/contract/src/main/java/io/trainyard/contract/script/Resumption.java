@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param afterAttempt the attempts up to this one can no longer report
  * @param addedArguments how many words at the end of the command a resume has added
  * @param sequence the master adds it to the numbers of later batches, which begin at 1 again
+ * @param tookMillis how long those attempts have run together
  * @param earlier at most {@link #MAX_EARLIER}, the oldest first
  * @param keys hashes of the idempotency keys of the latest resumes, this one last
  */
@@ -21,6 +22,7 @@ public record Resumption(
     int addedArguments,
     long sequence,
     Steps steps,
+    long tookMillis,
     List<Earlier> earlier,
     List<String> keys) {
   public static final int MAX_EARLIER = 3;
@@ -82,6 +84,6 @@ public record Resumption(
   }
 
   Resumption withoutEarlier() {
-    return new Resumption(afterAttempt, addedArguments, sequence, steps, List.of(), List.of());
+    return new Resumption(afterAttempt, addedArguments, sequence, steps, tookMillis, List.of(), List.of());
   }
 }

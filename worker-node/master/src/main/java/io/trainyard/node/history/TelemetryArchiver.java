@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class TelemetryArchiver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TelemetryArchiver.class);
-  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration SHORT_POLL = Duration.ofMillis(25);
+  private static final int SHORT_POLLS = 20;
   private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(30);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -127,7 +128,7 @@ public final class TelemetryArchiver implements AutoCloseable {
     reader.assign(PARTITIONS);
     while (!isClosed()) {
       try {
-        if (gather(reader.poll(POLL)) || !waiters.isEmpty()) {
+        if (gather(poll()) || !waiters.isEmpty()) {
           storePending();
         }
       } catch (LogException.Interrupted e) {
@@ -139,6 +140,15 @@ public final class TelemetryArchiver implements AutoCloseable {
       }
     }
     reader.close();
+  }
+
+  /** Waits half a second for records, but in short parts, because requests wait for the history. */
+  private List<LogRecord> poll() {
+    List<LogRecord> polled = reader.poll(SHORT_POLL);
+    for (int i = 1; i < SHORT_POLLS && polled.isEmpty() && waiters.isEmpty(); i++) {
+      polled = reader.poll(SHORT_POLL);
+    }
+    return polled;
   }
 
   /**

@@ -141,9 +141,9 @@ public record RunService(
             query);
     RunQuery.Fields wanted = query.fields();
     if (wanted.sort() != null || wanted.project() != null || !wanted.where().isEmpty()) {
-      // Why a run waits is slow to find out, and no field needs it.
+      // Why a run waits is slow to find out, and a summary is a copy. No field needs either.
       Stream<RunView> plain =
-          matches.stream().map(run -> RunViews.of(run, null, null, null, Detail.SUMMARY));
+          matches.stream().map(run -> RunViews.of(run, null, null, null, Detail.FULL));
       matches =
           fields.search(plain, wanted).stream()
               .map(run -> requireRun(registry, run.runId()))

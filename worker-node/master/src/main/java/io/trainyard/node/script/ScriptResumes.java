@@ -163,6 +163,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
             wanted.addedArguments(),
             reached.sequence(),
             start.steps(),
+            run.attempts().stream().mapToLong(Attempt::tookMillis).sum(),
             Resumption.kept(script.earlier(), now, from),
             keys.subList(Math.max(0, keys.size() - MAX_KEYS), keys.size()));
     RunSpec spec = run.spec();

@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import java.time.Duration;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.telemetry.Counting;
@@ -68,6 +69,11 @@ public record Attempt(
     Long last = setAside ? Counting.SET_ASIDE : null;
     return new Attempt(
         number, worker, owner, outcome, why, openedAt, started, from, startedAt, endedAt, last);
+  }
+
+  /** Returns 0 unless it has started and ended. */
+  public long tookMillis() {
+    return startedAt == null || endedAt == null ? 0 : Duration.between(startedAt, endedAt).toMillis();
   }
 
   public boolean isSetAside() {

@@ -137,10 +137,7 @@ public sealed interface RunField {
         case DATASET -> run.asTraining().map(TrainingWork::dataset).orElse(null);
         case SCORE -> Optional.ofNullable(scoreOf(run)).map(Score::value).orElse(null);
         case SUBMITTED -> run.submittedAt();
-        case TOOK ->
-            run.startedAt() == null || run.endedAt() == null
-                ? null
-                : Duration.between(run.startedAt(), run.endedAt()).toMillis() / 1000.0;
+        case TOOK -> run.took();
         case WORKER -> run.worker();
         case OWNER -> Person.nameOf(run.submittedBy());
         case TAGS -> run.tags().isEmpty() ? null : String.join(", ", run.tags());

@@ -82,6 +82,8 @@ public final class LoggedNames {
   /** Of several, validation comes before test, and then the fewest words; null without any. */
   public static @Nullable String validationAccuracy(Collection<String> names) {
     return names.stream()
+        // Lists ask this for each run, and splitting all their names would take most of the time.
+        .filter(name -> name.toLowerCase(Locale.ROOT).contains("acc"))
         .filter(name -> words(name).contains("accuracy") || words(name).contains("acc"))
         .filter(LoggedNames::isHeldOut)
         .min(
