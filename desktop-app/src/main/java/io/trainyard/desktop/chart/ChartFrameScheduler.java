@@ -107,6 +107,10 @@ public final class ChartFrameScheduler implements AutoCloseable {
       } finally {
         drawing.set(false);
       }
+      // Only growing data waits for the next frame.
+      if (!all.equals(allSeries) || !wanted.equals(request)) {
+        request(request);
+      }
     });
   }
 

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.chart;
 
+import java.util.Optional;
+import java.util.Arrays;
 import io.trainyard.desktop.chart.ChartFrame.Curve;
 import java.awt.BasicStroke;
 import java.awt.Color;
@@ -96,8 +98,18 @@ final class CurvePlot extends XYPlot {
     if (line.size() > 0) {
       g2.setPaint(colour);
       g2.setStroke(stroke);
-      g2.draw(path(area, line, /* gaps= */ true));
+      // A thick line would be too thin where it is steep.
+      Optional<Path2D> dense = stroke.equals(MAIN) ? Optional.empty() : envelope(area, line, stroke);
+      dense.ifPresentOrElse(g2::fill, () -> g2.draw(path(area, line, /* gaps= */ true)));
     }
+  }
+
+  private Optional<Path2D> envelope(Rectangle2D area, ChartLine line, BasicStroke stroke) {
+    double[] xs = new double[line.size()];
+    double[] ys = new double[line.size()];
+    Arrays.setAll(xs, i -> x(line, i, area));
+    Arrays.setAll(ys, i -> Double.isNaN(line.y()[i]) ? Double.NaN : y(line, i, area));
+    return LineEnvelope.of(xs, ys, stroke.getLineWidth());
   }
 
   private Path2D path(Rectangle2D area, ChartLine line, boolean gaps) {
