@@ -6,6 +6,7 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Rights;
@@ -71,6 +72,14 @@ public record ClusterSnapshot(
 
   public Optional<RunView> run(String runId) {
     return runs.stream().filter(run -> run.runId().equals(runId)).findFirst();
+  }
+
+  /** What the search of a script's trial optimises; empty for other runs. */
+  public Optional<SearchGoal> goalOf(RunView run) {
+    return searches.stream()
+        .filter(search -> run.trial() != null && run.trial().searchId().equals(search.searchId()))
+        .findFirst()
+        .map(SearchView::goal);
   }
 
   /** A name for a clone of the run that no other run has. */

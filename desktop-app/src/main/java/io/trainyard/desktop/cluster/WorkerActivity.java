@@ -1,12 +1,17 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.localcluster.sharing.ComputerName;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * What a worker does, for users.
  *
- * @param run name of the run that it trains or helps to train
+ * @param run name of the run that it trains or helps to train, or of a script on its computer
  * @param speed items per second of its own run
  */
 public record WorkerActivity(State state, Optional<String> run, Optional<Double> speed) {
@@ -50,8 +55,28 @@ public record WorkerActivity(State state, Optional<String> run, Optional<Double>
             .filter(run -> run.runId().equals(worker.helpedRunId()))
             .findFirst()
             .map(RunTexts::name);
-    return new WorkerActivity(
-        helped.isPresent() ? State.HELPING : State.IDLE, helped, Optional.empty());
+    Computer computer = worker.computer();
+    Optional<String> script =
+        onWorkers(snapshot)
+            .filter(run -> computer != null && isScriptOn(computer.name(), List.of(), run))
+            .findFirst()
+            .map(RunTexts::name);
+    State state = helped.isPresent() ? State.HELPING : script.isPresent() ? State.BUSY : State.IDLE;
+    return new WorkerActivity(state, helped.or(() -> script), Optional.empty());
+  }
+
+  /** A script that its user has started has no worker, and knows only the name of its computer. */
+  public static boolean isScriptOn(String computer, List<String> workers, RunView run) {
+    ScriptView script = run.script();
+    DisplayedState state = DisplayedState.of(run);
+    if (script == null || (state != DisplayedState.STARTING && state != DisplayedState.RUNNING)) {
+      return false;
+    }
+    return script.spec().job() == null
+        ? Stream.ofNullable(script.spec().computer())
+            .map(ComputerName::of)
+            .anyMatch(computer::equals)
+        : workers.stream().anyMatch(worker -> worker.equals(run.worker()));
   }
 
   private static WorkerActivity without(State state) {

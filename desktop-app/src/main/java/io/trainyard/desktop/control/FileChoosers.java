@@ -69,7 +69,8 @@ public final class FileChoosers {
   private static @Nullable File start() {
     return Stream.of(FOLDER.get(), System.getProperty("user.home", ""))
         .map(File::new)
-        .filter(File::isDirectory)
+        // The empty name, before the first dialog, would be the working folder.
+        .filter(folder -> folder.isAbsolute() && folder.isDirectory())
         .findFirst()
         .orElse(null);
   }

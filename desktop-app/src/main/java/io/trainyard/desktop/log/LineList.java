@@ -7,9 +7,12 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javafx.application.Platform;
 import javafx.collections.ObservableList;
+import javafx.geometry.Bounds;
 import javafx.scene.control.ListView;
 import javafx.scene.control.SelectionMode;
+import javafx.scene.control.Skin;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
@@ -40,6 +43,23 @@ public final class LineList<T> extends ListView<T> {
             MouseEvent.MOUSE_DRAGGED,
             KeyEvent.KEY_PRESSED)
         .forEach(type -> addEventFilter(type, _ -> touched = true));
+  }
+
+  /** A scroll bar that appears, or a smaller window, takes its room from the last line. */
+  @Override
+  protected Skin<?> createDefaultSkin() {
+    Skin<?> skin = super.createDefaultSkin();
+    lookup(".clipped-container")
+        .layoutBoundsProperty()
+        .map(Bounds::getHeight)
+        .subscribe((_, _) -> Platform.runLater(this::followEnd));
+    return skin;
+  }
+
+  private void followEnd() {
+    if (following && !touched && !getItems().isEmpty()) {
+      scrollTo(getItems().size() - 1);
+    }
   }
 
   void copy(IntPredicate chosen) {
@@ -78,8 +98,8 @@ public final class LineList<T> extends ListView<T> {
     } else {
       shown.setAll(next);
     }
-    if (following && !next.isEmpty()) {
-      scrollTo(next.size() - 1);
+    if (following) {
+      followEnd();
     } else if (dropped > 0) {
       scrollTo(Math.max(0, top - dropped));
     }

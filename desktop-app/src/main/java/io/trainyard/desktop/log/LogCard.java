@@ -153,6 +153,7 @@ public final class LogCard {
     searching = null;
     buffer = next;
     version = -1;
+    search.clear();
     list.reset();
     refresh();
   }

@@ -14,8 +14,8 @@ final class PageHistory {
   /** The newest is the visible page. */
   private final Deque<Visit> visits = new ArrayDeque<>();
 
-  /** A page. All runs share one, so a visit of that page has the id of its run. */
-  record Visit(PageName page, @Nullable String runId) {}
+  /** A page. All runs share one, as do all searches, so such a visit has the id of its subject. */
+  record Visit(PageName page, @Nullable String id) {}
 
   void add(Visit visit) {
     if (!visit.equals(visits.peekLast())) {
@@ -26,14 +26,18 @@ final class PageHistory {
     }
   }
 
-  boolean hasEarlier() {
-    return visits.size() > 1;
+  /** Whether the visible page has a Back button. The pages of the side bar need none. */
+  boolean offersBack() {
+    return visits.size() > 1
+        && (visits.getLast().id() != null
+            || visits.getLast().page() == PageName.COMPARE
+            || visits.getLast().page() == PageName.SEARCH);
   }
 
-  /** Returns the latest earlier visit, without those of runs that no longer exist. */
-  Optional<Visit> back(Predicate<String> runExists) {
+  /** Returns the latest earlier visit, without those of runs and searches that no longer exist. */
+  Optional<Visit> back(Predicate<String> exists) {
     Visit visible = visits.pollLast();
-    visits.removeIf(visit -> visit.runId() != null && !runExists.test(visit.runId()));
+    visits.removeIf(visit -> visit.id() != null && !exists.test(visit.id()));
     while (visible != null && visible.equals(visits.peekLast())) {
       visits.removeLast();
     }

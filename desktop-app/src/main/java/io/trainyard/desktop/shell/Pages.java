@@ -50,15 +50,12 @@ final class Pages implements AutoCloseable {
     };
   }
 
-  /** Returns the page of a visit, with its run if it has one. */
-  Page of(PageHistory.Visit visit) {
-    if (visit.runId() == null) {
-      return get(visit.page());
-    }
+  /** Returns the page of all runs, which now shows this one. */
+  Page run(String runId) {
     if (run == null) {
       run = new RunPage(context, session.browser());
     }
-    run.showRun(visit.runId());
+    run.showRun(runId);
     return run;
   }
 

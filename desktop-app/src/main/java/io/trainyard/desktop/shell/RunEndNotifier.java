@@ -118,7 +118,7 @@ final class RunEndNotifier implements AutoCloseable {
             ? ReasonTexts.sentence(texts, run)
             : EstimateTexts.of(run)
                 .map(words::expectation)
-                .or(() -> new ScriptTexts(texts).figure(run))
+                .or(() -> new ScriptTexts(texts).result(run, context.snapshot().goalOf(run)))
                 .orElse("");
 
     Kind kind = guessing ? Kind.WARNING : kind(run.state());

@@ -3,6 +3,7 @@ package io.trainyard.desktop.shell;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.StartIntent;
@@ -12,20 +13,19 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.context.UserNotifications;
 import io.trainyard.desktop.control.FileDrops;
-import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Page;
+import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.shared.script.ScriptDialog;
 import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import javafx.animation.Timeline;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -55,7 +55,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final StatusBar status;
   private final WelcomePanel welcome;
   private final ClusterNotAnsweringPanel waiting;
-  private final StackPane content = new StackPane();
+  private final PageHolder content;
   private final VBox banner = new VBox();
   private final VBox pageArea = new VBox();
   private final StackPane root = new StackPane();
@@ -67,7 +67,6 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final ContentFocus contentFocus;
   private final WaitingAction waitingAction;
   private final Subscription states;
-  private @Nullable Page visiblePage;
 
   /** The page to open when a started cluster answers; null if none was started. */
   private @Nullable PageName pageAfterStart;
@@ -100,6 +99,7 @@ final class WindowContent implements Navigation, AutoCloseable {
     side = new SideBar(context, notifications);
     search = new QuickSearch(context, this::focusContent);
     top = new TopBar(texts, search::open, this::back);
+    content = new PageHolder(top, this::nodeFor);
     status = new StatusBar(context);
     welcome =
         new WelcomePanel(
@@ -127,8 +127,6 @@ final class WindowContent implements Navigation, AutoCloseable {
     // A page that needs more space must not push the side bar out of the window.
     middle.setMinWidth(0);
     pageArea.setMinWidth(0);
-    content.setMinWidth(0);
-    content.setAlignment(Pos.TOP_LEFT);
     BorderPane frame = new BorderPane(middle);
     frame.setLeft(side);
     StackPane dropHint = new StackPane(LabelFactory.of(texts.get("shell.drop"), "big-title"));
@@ -159,7 +157,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   }
 
   PageName currentPage() {
-    return visiblePage == null ? PageName.HOME : visiblePage.name();
+    return content.current();
   }
 
   /** Binds the keyboard shortcuts, and follows the keyboard focus. */
@@ -169,9 +167,19 @@ final class WindowContent implements Navigation, AutoCloseable {
   }
 
   private void back() {
+    ClusterSnapshot now = session.connection().snapshot().get();
     history
-        .back(id -> session.connection().snapshot().get().run(id).isPresent())
-        .ifPresent(visit -> show(pages.of(visit), visit.runId()));
+        .back(id -> now.run(id).isPresent() || RunEntry.byId(now.searches()).containsKey(id))
+        .ifPresent(this::revisit);
+  }
+
+  private void revisit(PageHistory.Visit visit) {
+    if (visit.page() == PageName.SEARCH) {
+      Optional.ofNullable(visit.id())
+          .ifPresentOrElse(this::openSearch, () -> open(PageName.SEARCH));
+    } else {
+      show(visit.id() == null ? pages.get(visit.page()) : pages.run(visit.id()), visit.id());
+    }
   }
 
   @Override
@@ -188,12 +196,12 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void openRun(String runId) {
-    show(pages.of(new PageHistory.Visit(PageName.MODELS, runId)), runId);
+    show(pages.run(runId), runId);
   }
 
   @Override
   public void openSearch(String searchId) {
-    show(pages.searches(), null);
+    show(pages.searches(), searchId);
     pages.searches().openSearch(searchId);
   }
 
@@ -282,56 +290,24 @@ final class WindowContent implements Navigation, AutoCloseable {
     connectionChanged();
   }
 
-  private void show(Page page, @Nullable String runId) {
-    history.add(new PageHistory.Visit(page.name(), runId));
-    top.offerBack(history.hasEarlier() && (runId != null || page.name() == PageName.COMPARE));
+  private void show(Page page, @Nullable String id) {
+    history.add(new PageHistory.Visit(page.name(), id));
+    top.offerBack(history.offersBack());
     search.close();
-    if (visiblePage != null && !visiblePage.equals(page)) {
-      visiblePage.onHidden();
-    }
-    boolean same = Objects.equals(visiblePage, page);
-    visiblePage = page;
     side.choose(page.name().place());
-    updateContent();
-    top.show(page, content.getChildren().contains(page.node()));
-    if (!same) {
-      page.onShown();
-    }
-    focusContent();
+    content.show(page);
   }
 
-  /** Moves the keyboard focus to the page, or to what is shown instead of it. */
   private void focusContent() {
-    // Without it, the content of a new scroll pane is not in the window yet.
-    content.applyCss();
-    Page page = visiblePage;
-    if (page != null && content.getChildren().contains(page.node())) {
-      page.focus();
-    } else {
-      KeyboardFocus.moveInto(content);
-    }
-  }
-
-  private void updateContent() {
-    Page page = visiblePage;
-    if (page == null) {
-      return;
-    }
-    Node shown = WITHOUT_CLUSTER.contains(page.name()) ? page.node() : withCluster(page);
-    if (content.getChildren().isEmpty() || !Objects.equals(content.getChildren().get(0), shown)) {
-      boolean focused = KeyboardFocus.isWithin(content);
-      content.getChildren().setAll(shown);
-      top.show(page, Objects.equals(shown, page.node()));
-      if (focused) {
-        focusContent();
-      }
-    }
+    content.focus();
   }
 
   /** Without a cluster most pages have nothing to show, so this shows how to get one. */
-  private Node withCluster(Page page) {
+  private Node nodeFor(Page page) {
     ConnectionState state = session.connection().state().get();
-    if (state instanceof ConnectionState.NoCluster
+    if (WITHOUT_CLUSTER.contains(page.name())) {
+      return page.node();
+    } else if (state instanceof ConnectionState.NoCluster
         || welcome.isBusy()
         || welcome.showsFailedSwitch()) {
       return welcome;
@@ -344,7 +320,7 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   private void startContainers() {
     welcome.startContainers();
-    updateContent();
+    content.update();
   }
 
   private void connectionChanged() {
@@ -356,7 +332,7 @@ final class WindowContent implements Navigation, AutoCloseable {
         open(page);
       }
     }
-    updateContent();
+    content.update();
     refresh();
   }
 
@@ -369,7 +345,7 @@ final class WindowContent implements Navigation, AutoCloseable {
         state instanceof ConnectionState.Lost
             && currentPage() != PageName.SETTINGS
             && !welcome.isBusy());
-    updateContent();
+    content.update();
     // A switch of the mode stops the master on purpose.
     boolean explained = welcome.isBusy() || content.getChildren().contains(waiting.node(state));
     banner.getChildren().setAll(explained ? List.of() : lostBanner.nodes(state));

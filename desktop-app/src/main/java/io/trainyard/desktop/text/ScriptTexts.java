@@ -1,13 +1,17 @@
 package io.trainyard.desktop.text;
 
 import io.trainyard.contract.internal.facts.ScriptFacts;
+import io.trainyard.contract.internal.runs.RunField.Logged;
+import io.trainyard.contract.internal.runs.RunField.Statistic;
 import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.search.SearchGoal;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Texts about the runs of users' scripts. Immutable. */
 public record ScriptTexts(Translations texts) {
@@ -23,23 +27,46 @@ public record ScriptTexts(Translations texts) {
         : texts.get("script.step", script.summary().step());
   }
 
-  /** The latest validation accuracy, or else the loss, or else the first metric, with its name. */
+  /** The value by which lists sort a script, or else its first metric, with its name. */
   public Optional<String> figure(RunView run) {
     ScriptSummary summary = run.script() == null ? ScriptSummary.NONE : run.script().summary();
     return summary.latest().entrySet().stream()
-        .filter(metric -> metric.getKey().equals(leading(summary)))
+        .filter(
+            metric -> summary.scoreName() == null || metric.getKey().equals(summary.scoreName()))
         .findFirst()
         .map(metric -> value(metric.getValue()) + " " + shortened(metric.getKey()));
   }
 
-  private static String shortened(String name) {
-    return name.length() <= MAX_NAME_LENGTH ? name : name.substring(0, MAX_NAME_LENGTH) + "…";
+  /** The metric that says how good a script is: its goal, a held-out one, or else its loss. */
+  public static Optional<String> mainMetric(RunView run, Optional<SearchGoal> goal) {
+    if (run.script() == null) {
+      return Optional.empty();
+    }
+    Set<String> names = Logged.names(List.of(run));
+    String loss = run.script().summary().loss();
+    return goal.map(SearchGoal::metric)
+        .or(() -> Optional.ofNullable(LoggedNames.validationAccuracy(names)))
+        .or(() ->
+            names.stream()
+                .filter(name -> loss == null || LoggedNames.isHeldOut(name))
+                .min(
+                    Comparator.comparing((String name) -> !LoggedNames.isHeldOut(name))
+                        .thenComparing(LoggedNames::lowerIsBetter)))
+        .or(() -> Optional.ofNullable(loss));
   }
 
-  /** A summary has the loss first. */
-  private static @Nullable String leading(ScriptSummary summary) {
-    Set<String> names = summary.latest().keySet();
-    String accuracy = LoggedNames.validationAccuracy(names);
-    return accuracy != null ? accuracy : names.stream().findFirst().orElse(null);
+  /** The last value of the {@link #mainMetric}, with its name. */
+  public Optional<String> result(RunView run, Optional<SearchGoal> goal) {
+    return mainMetric(run, goal)
+        .flatMap(name ->
+            // The summary is the first to have the last values, but a list has only a few of them.
+            Optional.ofNullable(run.script())
+                .map(script -> script.summary().latest().get(name))
+                .or(() -> Optional.ofNullable(new Logged(Statistic.LAST, name).valueOf(run)))
+                .map(last -> value(last) + " " + shortened(name)));
+  }
+
+  private static String shortened(String name) {
+    return name.length() <= MAX_NAME_LENGTH ? name : name.substring(0, MAX_NAME_LENGTH) + "…";
   }
 }

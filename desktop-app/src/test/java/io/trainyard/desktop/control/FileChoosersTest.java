@@ -20,7 +20,10 @@ class FileChoosersTest {
     assertThat(FileChoosers.file("").getInitialDirectory()).isEqualTo(folder.toFile());
 
     FileChoosers.remembered(folder.resolve("gone/flats.csv").toFile());
-    assertThat(FileChoosers.file("").getInitialDirectory())
-        .isEqualTo(new File(System.getProperty("user.home")));
+    File home = new File(System.getProperty("user.home"));
+    assertThat(FileChoosers.file("").getInitialDirectory()).isEqualTo(home);
+
+    FileChoosers.lastFolder().set("");
+    assertThat(FileChoosers.file("").getInitialDirectory()).isEqualTo(home);
   }
 }

@@ -1,10 +1,15 @@
 package io.trainyard.desktop.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.desktop.WindowThread;
 import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.Clipboard;
 import org.junit.jupiter.api.Test;
 
@@ -23,5 +28,26 @@ class LineListTest {
         });
 
     assertThat(copied).isEqualTo("b       1\n  c");
+  }
+
+  @Test
+  void aScrollBarThatAppearsDoesNotCoverTheLastLine() throws Exception {
+    WindowThread.start();
+    LineList<String> list = WindowThread.get(() -> new LineList<>(Words::safeLine));
+    WindowThread.get(() -> {
+      list.setFixedCellSize(22);
+      new Scene(list, 300, 200).getRoot().applyCss();
+      list.layout();
+      list.update(IntStream.rangeClosed(0, 50).mapToObj(i -> "x".repeat(i / 50 * 300)).toList());
+      list.layout();
+      return list;
+    });
+
+    WindowThread.get(() -> {
+      list.layout();
+      Node last = ((VirtualFlow<?>) list.lookup(".virtual-flow")).getVisibleCell(50);
+      return assertThat(last.getBoundsInParent().getMaxY())
+          .isCloseTo(list.lookup(".clipped-container").getLayoutBounds().getHeight(), within(1.0));
+    });
   }
 }

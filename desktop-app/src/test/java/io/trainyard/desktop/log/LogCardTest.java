@@ -11,6 +11,7 @@ import io.trainyard.desktop.text.Translations;
 import java.time.Instant;
 import java.util.List;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 
 class LogCardTest {
@@ -29,6 +30,7 @@ class LogCardTest {
         WindowThread.get(() -> {
           LogCard card = LogCard.ofRun(new Translations(Language.ENGLISH), tasks.tasks());
           card.show(log("of the first run"));
+          ((TextField) card.tools().get(1)).setText("first");
           card.show(log("of the second run"));
           tasks.doAll();
           return ((ListView<?>) card.lines()).getItems().toString();

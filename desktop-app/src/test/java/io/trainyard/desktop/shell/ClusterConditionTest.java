@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.cluster.ClusterView;
+import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.RunState;
@@ -13,6 +14,7 @@ import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.nio.file.Path;
@@ -63,6 +65,14 @@ class ClusterConditionTest {
   }
 
   @Test
+  void aScriptThatItsUserHasStartedMakesItsComputerBusy() {
+    List<WorkerView> workers = List.of(worker("laptop", "UP", null), worker("other", "UP", null));
+    List<RunView> runs = List.of(SampleScripts.run("s", RunState.RUNNING));
+
+    assertThat(activities(show(Health.State.UP, workers, runs))).containsExactly("BUSY s", "IDLE");
+  }
+
+  @Test
   void afterADeathTheRunBelongsToItsNewWorkerBeforeAnyHeartbeatSaysSo() {
     RunView moved = SampleRuns.run("bold", RunState.STARTING, run -> run.put("worker", "worker-2"));
     List<WorkerView> workers =
@@ -104,7 +114,8 @@ class ClusterConditionTest {
   }
 
   private static WorkerView worker(String id, String status, @Nullable String helped) {
+    Computer computer = new Computer(id, 2, 1, null, null, null, null, null);
     return new WorkerView(
-        status, id, "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, helped, null);
+        status, id, "a", "cpu", 1, 1, List.of(), Instant.EPOCH, null, helped, computer);
   }
 }

@@ -2,6 +2,8 @@ package io.trainyard.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.internal.runs.RunField.Fact;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.context.PageContext;
@@ -14,6 +16,7 @@ import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +60,17 @@ class RunEndNotifierTest {
         .singleElement()
         .returns("a has failed", Notification::title)
         .returns(Kind.ERROR, Notification::kind);
+  }
+
+  @Test
+  void aScriptEndsWithItsValidationMetric() {
+    Consumer<ObjectNode> validated =
+        json -> json.withObject("/script/summary/latest").put("val/loss", 0.5).remove("val/acc");
+    RunView ended = SampleScripts.run("s", RunState.SUCCEEDED, validated);
+    notifier().showOne(ended);
+
+    assertThat(window.notifications().getFirst().text()).isEqualTo("0.5 val/loss");
+    assertThat(Fact.SCORE.valueOf(ended)).isEqualTo(0.5);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -106,6 +108,8 @@ final class CodeComparison extends VBox {
                             load();
                           }))
                   .toList());
+      choice.setMnemonicParsing(false);
+      choice.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
       lines.setPlaceholder(empty);
       lines.getStyleClass().add("compare-diff");
       lines.accessibleTextProperty().bind(choice.textProperty());
@@ -126,7 +130,10 @@ final class CodeComparison extends VBox {
 
     void show(RunCode code, RunCode other) {
       ofOther = Set.copyOf(other.changes());
-      commit.setText(code.commit().map(hash -> texts.get("compare.code.commit", hash)).orElse(""));
+      commit.setText(
+          code.commit()
+              .map(hash -> texts.get("compare.code.commit", RunTexts.shortId(hash)))
+              .orElse(""));
       boolean unknown = code.commit().isEmpty() || code.lacksChanges();
       empty.setText(texts.get(unknown ? "compare.code.unknown" : "compare.code.clean"));
       lines.getItems().setAll(code.changes());

@@ -22,12 +22,13 @@ import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
@@ -42,6 +43,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.shape.Circle;
 import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * Shows the compared runs, one column for each: first how good they are, then in which settings
@@ -50,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 final class CompareTable extends GridPane {
   private static final double DOT = 4;
   private static final int MAX_METRICS = 30;
+  private static final String REST_OF_HASH = "(?<=^.{8})\\w+";
 
   /** What a comparison has for a setting that a run does not have. */
   private static final String NO_VALUE = "-";
@@ -95,7 +99,10 @@ final class CompareTable extends GridPane {
     columns();
     heads(runs);
     estimates(comparison, cluster);
+    ScriptRows scripts = ScriptRows.of(texts, runs, cluster);
+    metrics(scripts, scripts.mainMetrics());
     comparison.differing().stream()
+        .filter(setting -> !ScriptRows.repeats(setting, comparison.differing()))
         .filter(setting -> !networks.replaces(setting))
         .forEach(setting -> setting(setting, cluster));
     if (comparison.differing().isEmpty()) {
@@ -110,21 +117,31 @@ final class CompareTable extends GridPane {
         o -> networks.parameters().get(o.runId()),
         texts.formats()::integer);
     results();
-    latest(comparison.latest());
+    metrics(scripts, scripts.otherMetrics());
   }
 
-  private void latest(Map<String, Map<String, Double>> byName) {
-    byName.entrySet().stream()
-        .limit(MAX_METRICS)
-        .forEach(metric ->
-            row(
-                texts.get("compare.last", metric.getKey()),
-                o -> metric.getValue().get(o.runId()),
-                new ScriptTexts(texts)::value));
-    if (byName.size() > MAX_METRICS) {
-      String more = texts.get("script.moreMetrics", byName.size() - MAX_METRICS);
+  private void metrics(ScriptRows scripts, List<String> names) {
+    for (String name : names.stream().limit(MAX_METRICS).toList()) {
+      for (ScriptRows.Row metric : scripts.rows(name)) {
+        Function<Outcome, @Nullable Double> value = o -> metric.values().get(o.runId());
+        List<Label> cells = row(metric.title(), value, new ScriptTexts(texts)::value);
+        for (int i = 0; i < cells.size(); i++) {
+          if (metric.best() != null && metric.best().equals(value.apply(outcomes.get(i)))) {
+            markBest(cells.get(i));
+          }
+        }
+      }
+    }
+    if (names.size() > MAX_METRICS) {
+      String more = texts.get("script.moreMetrics", names.size() - MAX_METRICS);
       add(LabelFactory.of(more, "compare-name"), 0, row++, REMAINING, 1);
     }
+  }
+
+  private void markBest(Label cell) {
+    cell.getStyleClass().add("compare-best");
+    cell.setGraphic(new FontIcon(Material2MZ.STAR));
+    cell.setAccessibleText(texts.get("compare.best", cell.getText()));
   }
 
   private void estimates(Comparison comparison, ClusterSnapshot cluster) {
@@ -183,9 +200,12 @@ final class CompareTable extends GridPane {
     String own = setting.hyperparameter();
     if (own != null && known.isEmpty()) {
       // The settings of scripts stay in their own words.
+      Stream<String> values = setting.values().stream().map(it -> it.equals(NO_VALUE) ? NONE : it);
       cells(
-          own.startsWith("config.") ? own : texts.sentences().get("fact." + own),
-          setting.values().stream().map(value -> value.equals(NO_VALUE) ? NONE : value).toList());
+          own.startsWith("config.")
+              ? own.replaceFirst("config.", "")
+              : texts.sentences().get("fact." + own),
+          values.map(it -> own.equals("commit") ? it.replaceFirst(REST_OF_HASH, "") : it).toList());
       return;
     }
     String key = setting.key().name().toLowerCase(Locale.ROOT);
@@ -271,28 +291,29 @@ final class CompareTable extends GridPane {
     row(texts.get("compare.last", name), curve, known -> format.apply(known.last()));
   }
 
-  private <T> void row(
+  private <T> List<Label> row(
       String name, Function<Outcome, @Nullable T> value, Function<T, String> format) {
-    cells(
+    return cells(
         name,
         outcomes.stream()
             .map(o -> Optional.ofNullable(value.apply(o)).map(format).orElse(NONE))
             .toList());
   }
 
-  /** Adds a row unless none of the runs has a value. */
-  private void cells(String name, List<String> values) {
+  /** Adds a row unless none of the runs has a value, and returns its cells. */
+  private List<Label> cells(String name, List<String> values) {
     if (values.stream().allMatch(NONE::equals)) {
-      return;
+      return List.of();
     }
-    Label label = LabelFactory.wrapped(name, "compare-name");
-    add(label, 0, row);
-    int column = 1;
+    add(LabelFactory.wrapped(name, "compare-name"), 0, row);
+    List<Label> cells = new ArrayList<>();
     for (String value : values) {
       Label cell = LabelFactory.wrapped(value, "compare-value");
       cell.setTextAlignment(TextAlignment.RIGHT);
-      add(cell, column++, row);
+      cells.add(cell);
+      add(cell, cells.size(), row);
     }
     row++;
+    return cells;
   }
 }

@@ -4,6 +4,7 @@ import io.trainyard.client.RunsClient;
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The selected runs, and their comparison while its table is visible. */
 public final class CompareViewModel implements AutoCloseable {
   private static final String VIEW = "compare";
+  private static final RunSeries NO_SERIES = new RunSeries(0, List.of(), null, null);
 
   private final PageContext context;
   private final ReadOnlyObjectWrapper<List<ComparedRun>> runs =
@@ -141,8 +143,9 @@ public final class CompareViewModel implements AutoCloseable {
       return;
     }
     loading = true;
+    List<ComparedRun> listed = runs.get();
     context.start(
-        BackgroundTask.unlisted(context.texts().get("compare.title"), progress -> compare(ids))
+        BackgroundTask.unlisted(context.texts().get("compare.title"), progress -> compare(listed))
             .onSuccess(loaded -> {
               loading = false;
               if (ids.equals(ids())) {
@@ -189,10 +192,15 @@ public final class CompareViewModel implements AutoCloseable {
         : all;
   }
 
-  private Comparison compare(List<String> ids) {
+  /** The list of runs has all that the table shows of a script, whose curves can be very long. */
+  private Comparison compare(List<ComparedRun> listed) {
     RunsClient client = context.client().runs();
-    return new SteeringTexts(context.texts())
-        .translated(Comparison.of(client, ids, context.texts().modelNames()::of), client::find);
+    Comparison all =
+        Comparison.of(
+            listed.stream().map(it -> it.isScript() ? it.run() : client.find(it.runId())).toList(),
+            run -> run.script() == null ? Comparison.series(client, run) : NO_SERIES,
+            context.texts().modelNames()::of);
+    return new SteeringTexts(context.texts()).translated(all, client::find);
   }
 
   private List<String> ids() {

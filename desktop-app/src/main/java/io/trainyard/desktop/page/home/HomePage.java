@@ -1,8 +1,6 @@
 package io.trainyard.desktop.page.home;
 
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.search.SearchGoal;
-import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.Navigation;
@@ -22,6 +20,7 @@ import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScriptTexts;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -170,13 +169,10 @@ public final class HomePage extends Page {
     active.show(List.of());
   }
 
-  /** A search over a script shows its goal, which need not be the usual figure of its best run. */
+  /** A search over a script shows its goal in its best trial. */
   private String figure(RunEntry entry) {
-    SearchView search = entry.group() == null ? null : entry.group().search();
-    return search == null || search.goal() == null || search.bestValue() == null
-        ? new EstimateTexts(texts).figure(entry.run(), entry.conclusion())
-        : texts.formats().shortest(SearchGoal.rounded(search.bestValue()))
-            + " "
-            + search.goal().metric();
+    return new ScriptTexts(texts)
+        .result(entry.run(), context.snapshot().goalOf(entry.run()))
+        .orElseGet(() -> new EstimateTexts(texts).figure(entry.run(), entry.conclusion()));
   }
 }

@@ -20,6 +20,7 @@ import io.trainyard.desktop.shared.runs.RemainingTime;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
+import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Objects;
@@ -118,7 +119,15 @@ final class RunCard extends VBox {
       progress.show(formats.percent(done), caption());
     } else {
       progress.show(formats.integer(metrics.script().step()), texts.get("script.steps"));
+      ScriptTexts.mainMetric(run, context.snapshot().goalOf(run))
+          .filter(metric -> !metric.equals(metrics.script().loss()))
+          .ifPresent(this::showMetric);
     }
+  }
+
+  private void showMetric(String metric) {
+    Double last = metrics.script().last(metric);
+    score.show(last == null ? LocalFormats.NONE : new ScriptTexts(texts).value(last), metric);
   }
 
   private static double latest(PointSeries measured, @Nullable Double reported) {

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.DoubleFunction;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
@@ -39,7 +40,7 @@ final class MetricCard implements AutoCloseable {
 
   MetricCard(ChartFactory factory) {
     this.words = new ScriptTexts(factory.context().texts());
-    this.chart = factory.chart(config("", /* automatic= */ false));
+    this.chart = factory.chart(config("", words::value));
     ChartLegend names = new ChartLegend(factory.context().activeTheme());
     for (int colour = 0; colour <= MetricGroup.MAX_CURVES; colour++) {
       Label label = names.add("", colour);
@@ -55,10 +56,9 @@ final class MetricCard implements AutoCloseable {
     chart.setPrefHeight(0);
   }
 
-  private LiveChart.Config config(String quantity, boolean automatic) {
-    ValueAxisRange range =
-        automatic || quantity.equals("loss") ? ValueAxisRange.FROM_ZERO : ValueAxisRange.FITTING;
-    return new LiveChart.Config(quantity, "", "", range, words::value, /* hasLogarithm= */ true);
+  static LiveChart.Config config(String quantity, DoubleFunction<String> format) {
+    return new LiveChart.Config(
+        quantity, "", "", ValueAxisRange.FITTING, format, /* hasLogarithm= */ true);
   }
 
   Region node() {
@@ -84,7 +84,7 @@ final class MetricCard implements AutoCloseable {
         series.put(
             name, new ChartSeries(name, next.colour(name), points, /* smoothed= */ false, origin));
       }
-      chart.configure(config(next.quantity(), next.isAutomatic()));
+      chart.configure(config(next.quantity(), words::value));
     }
     chart.setSeries(List.copyOf(series.values()));
   }

@@ -46,7 +46,7 @@ record MetricGroup(String quantity, List<String> names) {
   }
 
   /** These count optimizer steps, so they share no chart with a script's, which may be epochs. */
-  boolean isAutomatic() {
+  private boolean isAutomatic() {
     return names.getFirst().startsWith("auto/");
   }
 

@@ -1,11 +1,7 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.contract.run.RunError;
-import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TrainingWork;
-import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.ButtonPlace;
@@ -14,7 +10,6 @@ import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
@@ -22,9 +17,7 @@ import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.page.run.network.NetworkViewModel;
 import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
-import io.trainyard.desktop.shared.curves.ChartPreferences;
 import io.trainyard.desktop.task.UiTimers;
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.PreparationProgress;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
@@ -33,7 +26,6 @@ import java.io.File;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -47,7 +39,6 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
@@ -64,26 +55,16 @@ public final class RunPage extends Page {
 
   private final RunViewModel viewModel;
   private final NetworkViewModel network;
-  private final SharedChartSettings chartSettings = new SharedChartSettings();
-  private final KeyFiguresCard figures = new KeyFiguresCard();
-  private final ChartPreferences chartPreferences;
-  private final RunChartsView charts;
   private final ScriptTrainingView script;
-  private final VBox training;
+  private final TrainingView training;
   private final ScrollPane scrolled;
-  private final TimelineCard timeline;
-  private final Label chartNote = LabelFactory.optional("caption");
   private final Label settingNotes = LabelFactory.optional("note-text");
   private final LogCard log;
   private final RunDetailsCard details;
-  private final QueuedRunView queued;
-  private final PreparationCard preparation;
-  private final RunItemsView items;
   private final StatePill pill = new StatePill();
   private final Label owner = LabelFactory.muted("");
   private final RunCommandExecutor commands;
   private final RunViews views;
-  private final VBox failure = new VBox();
   private final VBox page = new VBox();
   private final Map<RunCommand, Button> buttons = new EnumMap<>(RunCommand.class);
   private final Button more = new Button();
@@ -104,14 +85,8 @@ public final class RunPage extends Page {
 
     this.viewModel = new RunViewModel(context);
     this.network = new NetworkViewModel(context);
-    this.chartPreferences = new ChartPreferences(context.preferences(), "run.view", chartSettings);
-    this.charts = new RunChartsView(context, chartSettings);
-    this.timeline = new TimelineCard(context);
     this.log = LogCard.ofRun(texts, context.tasks());
     this.details = new RunDetailsCard(context, log);
-    this.queued = new QueuedRunView(texts);
-    this.preparation = new PreparationCard(texts);
-    this.items = new RunItemsView(context);
 
     this.commands = new RunCommandExecutor(context);
     this.files =
@@ -122,9 +97,7 @@ public final class RunPage extends Page {
             browser);
 
     this.script = new ScriptTrainingView(context);
-    this.training =
-        new VBox(preparation, figures, failure, queued, items, charts, timeline, chartNote);
-    training.getStyleClass().add("run-column");
+    this.training = new TrainingView(context);
     // A small window has no room for both the charts and the lanes of many computers.
     this.scrolled = Nodes.scrolling(training);
     scrolled.setFitToHeight(true);
@@ -135,13 +108,7 @@ public final class RunPage extends Page {
   }
 
   private void build() {
-    for (Region part : List.of(charts, queued, items)) {
-      part.setPrefHeight(340);
-      VBox.setVgrow(part, Priority.ALWAYS);
-    }
-
-    Nodes.collapseIfHidden(figures, charts, queued, items, failure);
-    Stream.of(pill, queued, items, failure).forEach(part -> part.setVisible(false));
+    pill.setVisible(false);
     page.getStyleClass().add("run-page");
     settingNotes.setId("setting-notes");
     settingNotes.visibleProperty().bind(settingNotes.managedProperty());
@@ -193,7 +160,9 @@ public final class RunPage extends Page {
     Stream<MenuItem> ofPage =
         Stream.of(
             item("run.export.csv", files::saveMetrics),
-            item("run.export.png", () -> files.saveCharts(isScript() ? script.charts() : charts)),
+            item(
+                "run.export.png",
+                () -> files.saveCharts(isScript() ? script.charts() : training.charts())),
             item("run.reproduce", this::copyCommand));
     // A script has metrics and charts, but no command that trains it again.
     return Stream.concat(ofRun, ofPage.limit(isScript() ? 2 : 3)).toArray(MenuItem[]::new);
@@ -233,7 +202,7 @@ public final class RunPage extends Page {
     viewModel.run().addListener((property, before, now) -> runChanged(before, now));
     viewModel.telemetry().addListener((property, before, now) -> log.show(now.logBuffer()));
 
-    viewModel.flags().addListener((property, before, now) -> charts.flags(now));
+    viewModel.flags().addListener((property, before, now) -> training.charts().flags(now));
   }
 
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
@@ -241,36 +210,13 @@ public final class RunPage extends Page {
     scrolled.setContent(isScript() ? script : training);
     network.show(now, viewModel.telemetry().get().network());
     views.show(before, now);
-    chartNote.setText(now == null ? "" : chartNote(now));
+    training.show(before, now, viewModel.telemetry().get());
     settingNotes.setText(now == null ? "" : ReasonTexts.notes(texts, now));
-    failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions();
-    if (now == null) {
-      chartSettings.reset();
-      preparation.setVisible(false);
-      items.setVisible(false);
-      return;
-    }
-    if (before == null || !Objects.equals(before.startedAt(), now.startedAt())) {
-      charts.show(viewModel.telemetry().get(), now);
-    }
-    details.show(now);
-    if (now.state() == RunState.FAILED) {
-      failure
-          .getChildren()
-          .setAll(new ProblemBox(StatusTone.DANGER, ReasonTexts.sentence(texts, now), remedy(now)));
+    if (now != null) {
+      details.show(now);
     }
     refresh();
-  }
-
-  /** Says so if the charts do not show the model of the run. */
-  private String chartNote(RunView run) {
-    if (run.work() instanceof TrainingWork work
-        && work.hyperparameters().fineTunes()
-        && !work.hasAdapters()) {
-      return texts.get("run.chart.discarded");
-    }
-    return EstimateTexts.isForecast(run) ? texts.get("run.chart.networkOnly") : "";
   }
 
   private void showState(@Nullable RunView run) {
@@ -288,13 +234,6 @@ public final class RunPage extends Page {
     }
   }
 
-  private String remedy(RunView failed) {
-    RunError error = failed.error();
-    return error != null && error.code().equals(RunError.WEIGHTS_UNAVAILABLE)
-        ? texts.get("run.withoutWeights")
-        : "";
-  }
-
   /** Shows the latest metrics, which arrive more often than the state of the run. */
   private void refresh() {
     RunView run = viewModel.run().get();
@@ -305,48 +244,10 @@ public final class RunPage extends Page {
     log.refresh();
     views.refresh(run);
     if (run.script() == null) {
-      refreshTraining(run);
+      training.refresh(run, viewModel.telemetry().get());
     } else {
       script.show(run, run.script(), viewModel.telemetry().get());
     }
-  }
-
-  private void refreshTraining(RunView run) {
-    RunKeyFigures now =
-        new RunKeyFigures(
-            texts,
-            run,
-            viewModel.telemetry().get(),
-            context.clock().instant(),
-            context.snapshot().lostWorkers());
-    figures.show(now.all());
-    preparation.show(run);
-    // A run that continues has curves already.
-    boolean prepares =
-        (preparation.isVisible() || loadsEncoder(run))
-            && viewModel.telemetry().get().trainingLoss().size() == 0;
-    boolean waits = QueuedRunView.isFor(run) && !prepares;
-    queued.setVisible(waits);
-    items.setVisible(prepares);
-    charts.setVisible(!waits && !prepares);
-    figures.setVisible(!waits && !preparation.isVisible());
-    if (prepares) {
-      items.show(run);
-    }
-    if (waits) {
-      queued.show(run, context.snapshot().runs());
-    }
-    chartSettings.expectedEnd().set(now.axisEnd());
-    charts.refreshLog();
-    timeline.show(run);
-  }
-
-  /** Whether the run is just before or after its encoding, when charts would only flash up. */
-  private static boolean loadsEncoder(RunView run) {
-    RunProgress progress = run.progress();
-    return (run.state() == RunState.STARTING || run.state() == RunState.RUNNING)
-        && (progress == null || progress.phase() == RunProgress.Phase.LOADING)
-        && run.work().encoder().isPresent();
   }
 
   private void copyCommand() {
@@ -366,24 +267,22 @@ public final class RunPage extends Page {
 
   @Override
   public void onShown() {
-    charts.setActive(true);
+    training.setActive(true);
     script.charts().setActive(true);
     refreshTimer.play();
   }
 
   @Override
   public void onHidden() {
-    charts.setActive(false);
+    training.setActive(false);
     script.charts().setActive(false);
     refreshTimer.stop();
-    chartPreferences.save();
   }
 
   @Override
   public void close() {
     refreshTimer.stop();
-    chartPreferences.save();
-    charts.close();
+    training.close();
     script.close();
     views.close();
     viewModel.close();

@@ -4,16 +4,14 @@ import io.trainyard.contract.internal.runs.RunField;
 import io.trainyard.contract.internal.runs.RunField.Fact;
 import io.trainyard.contract.internal.runs.RunField.Logged;
 import io.trainyard.contract.internal.runs.RunField.Statistic;
-import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptView;
+import io.trainyard.desktop.text.ScriptTexts;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -65,17 +63,9 @@ record AutomaticFields(List<RunField> fields, List<String> dispensable) {
   /** The main held-out metric and the loss of the newest script that has logged something. */
   private static Stream<String> mainMetrics(List<RunView> scripts) {
     for (RunView run : scripts) {
-      Set<String> names = Logged.names(List.of(run));
       String loss = Objects.requireNonNull(run.script()).summary().loss();
-      Optional<String> main =
-          Optional.ofNullable(LoggedNames.validationAccuracy(names))
-              .or(() ->
-                  names.stream()
-                      .filter(name -> loss == null || LoggedNames.isHeldOut(name))
-                      .min(
-                          Comparator.comparing((String name) -> !LoggedNames.isHeldOut(name))
-                              .thenComparing(LoggedNames::lowerIsBetter)));
-      if (!names.isEmpty()) {
+      Optional<String> main = ScriptTexts.mainMetric(run, Optional.empty());
+      if (main.isPresent()) {
         return Stream.concat(main.stream(), Stream.ofNullable(loss));
       }
     }

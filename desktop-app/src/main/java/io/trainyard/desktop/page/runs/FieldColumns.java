@@ -51,16 +51,19 @@ final class FieldColumns {
         && !table.getSortOrder().contains(column);
   }
 
-  /** Returns the column of a field. A new one stands before those that every table has. */
+  /** Returns the column of a field. New ones follow the score, which they must not push away. */
   TableColumn<RunRow, ?> add(RunField field) {
     return table
         .columnOf(field)
         .orElseGet(() -> {
           RunColumn column = created.computeIfAbsent(field, this::create);
           column.setVisible(true);
-          table
-              .getColumns()
-              .add(table.getColumns().indexOf(table.column(RunsTableColumns.SCORE)), column);
+          List<TableColumn<RunRow, ?>> all = table.getColumns();
+          int place = all.indexOf(table.column(RunsTableColumns.SCORE)) + 1;
+          while (place < all.size() && RunColumn.fieldOf(all.get(place)).isPresent()) {
+            place++;
+          }
+          all.add(place, column);
           return column;
         });
   }

@@ -57,7 +57,7 @@ public final class SearchPage extends Page {
     setContent(node);
 
     this.viewModel = new SearchViewModel(api, context.tasks(), context.notifications()::failed);
-    this.form = new NewSearchForm(context, api, viewModel::open);
+    this.form = new NewSearchForm(context, api, this::started);
     this.details = new SearchDetailsView(context);
     this.pause = command("pause", () -> viewModel.pause(texts.get("search.pause")));
     this.resume = command("resume", () -> viewModel.resume(texts.get("search.resume")));
@@ -102,6 +102,11 @@ public final class SearchPage extends Page {
         .filter(search -> search.searchId().equals(searchId))
         .findFirst()
         .ifPresentOrElse(viewModel::open, () -> viewModel.load(searchId, this::showList));
+  }
+
+  private void started(SearchView search) {
+    viewModel.open(search);
+    context.navigation().openSearch(search.searchId()); // So that Back can return to it.
   }
 
   private void showList() {
@@ -175,6 +180,14 @@ public final class SearchPage extends Page {
     }
     if (updates++ % UPDATES_PER_REFRESH == 0) {
       viewModel.refresh();
+    }
+  }
+
+  @Override
+  public void onOpened() {
+    if (viewModel.opened().get() != null) {
+      viewModel.closeSearch();
+      showForm();
     }
   }
 

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.control.LabelFactory;
@@ -14,7 +13,6 @@ import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,7 +41,7 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
   private final LiveRows<TrialView> rows = new LiveRows<>(TrialView::runId);
   private final Label placeholder = LabelFactory.muted("");
   private List<String> keys = List.of();
-  private @Nullable SearchGoal goal;
+  private String searchId = "";
   private @Nullable ScoreMetric metric;
 
   /** {@code open} opens a run by its id. */
@@ -80,11 +78,12 @@ final class TrialsTable extends TableView<ObjectProperty<TrialView>> {
 
   void show(SearchView search) {
     List<String> varied = TrialChartItems.keys(search);
+    // Another search also gets the usual order again.
     if (!varied.equals(keys)
         || metric != search.scoreMetric()
-        || !Objects.equals(goal, search.goal())) {
+        || !searchId.equals(search.searchId())) {
       metric = search.scoreMetric();
-      goal = search.goal();
+      searchId = search.searchId();
       keys = varied;
       createColumns(search);
     }

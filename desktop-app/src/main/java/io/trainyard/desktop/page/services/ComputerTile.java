@@ -4,19 +4,17 @@ import io.trainyard.contract.cluster.ComputerView;
 import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.cluster.WorkerActivity;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
-import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
-import io.trainyard.localcluster.sharing.ComputerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,10 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -45,8 +41,6 @@ final class ComputerTile extends VBox {
   private static final double WIDTH = 300;
   private static final double COMPACT_WIDTH = 270;
   private static final int MAX_CHOICES = 16;
-  private static final Set<DisplayedState> ACTIVE =
-      Set.of(DisplayedState.STARTING, DisplayedState.RUNNING);
 
   private final Translations texts;
   private final ComputerActions actions;
@@ -127,7 +121,9 @@ final class ComputerTile extends VBox {
     List<RunView> running =
         lost
             ? List.of()
-            : snapshot.runs().stream().filter(run -> isScriptOn(computer, run)).toList();
+            : snapshot.runs().stream()
+                .filter(run -> WorkerActivity.isScriptOn(computer.name(), computer.workers(), run))
+                .toList();
     Optional<RunView> run = Optional.ofNullable(computer.runId()).flatMap(snapshot::run);
     boolean onlyScripts = !running.isEmpty() && run.flatMap(RunView::asTraining).isEmpty();
     String shown = onlyScripts ? "SCRIPT" : computer.state();
@@ -142,19 +138,6 @@ final class ComputerTile extends VBox {
             : texts
                 .find("computers.does." + reason, run.map(RunTexts::name).orElse(""))
                 .orElse(""));
-  }
-
-  /** A script that its user has started has no worker, and knows only the name of its computer. */
-  private static boolean isScriptOn(ComputerView computer, RunView run) {
-    ScriptView script = run.script();
-    if (script == null || !ACTIVE.contains(DisplayedState.of(run))) {
-      return false;
-    }
-    return script.spec().job() == null
-        ? Stream.ofNullable(script.spec().computer())
-            .map(ComputerName::of)
-            .anyMatch(computer.name()::equals)
-        : computer.workers().stream().anyMatch(worker -> worker.equals(run.worker()));
   }
 
   private String facts(ComputerView computer) {

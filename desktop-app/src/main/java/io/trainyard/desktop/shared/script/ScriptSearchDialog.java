@@ -28,6 +28,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,10 @@ import org.jspecify.annotations.Nullable;
 /** Asks which arguments of a script to vary and what to optimise, and starts the search. */
 public final class ScriptSearchDialog {
   private static final double DIRECTION_WIDTH = 200;
-  private static final double ROW_HEIGHT = 38;
-  private static final double VISIBLE_ROWS = 5.5;
+  private static final double ROW_HEIGHT = 40;
+  private static final int VISIBLE_ROWS = 8;
+  private static final double WIDTH = 900;
+  private static final int COLUMNS = 2;
   private static final String AUTOMATIC_LOSS = "auto/loss";
 
   private final PageContext context;
@@ -54,7 +57,7 @@ public final class ScriptSearchDialog {
   private final TextField minutes = new TextField();
   private final Label problem = LabelFactory.optional("field-hint", "wrong");
 
-  private ScriptSearchDialog(PageContext context, @Nullable Window over, ScriptDraft draft) {
+  ScriptSearchDialog(PageContext context, @Nullable Window over, ScriptDraft draft) {
     this.context = context;
     this.texts = context.texts();
     this.draft = draft;
@@ -71,6 +74,7 @@ public final class ScriptSearchDialog {
   private void show(List<ScriptArgument> arguments) {
     Label command = LabelFactory.of(CommandWords.join(draft.command()), "mono");
     Label hint = LabelFactory.wrapped(texts.get("search.script.hint"), "muted");
+    Nodes.fixWidth(dialog.getDialogPane(), WIDTH);
     dialog.add(command, hint, arguments(arguments), goal(), limits(), problem);
     dialog.button(
         "search.start",
@@ -81,7 +85,7 @@ public final class ScriptSearchDialog {
     rows.values().stream().findFirst().orElse(otherOption).requestFocus();
   }
 
-  private Node arguments(List<ScriptArgument> arguments) {
+  ScrollPane arguments(List<ScriptArgument> arguments) {
     for (ScriptArgument argument : arguments) {
       CheckBox tick = new CheckBox(argument.option());
       tick.setMnemonicParsing(false);
@@ -99,14 +103,16 @@ public final class ScriptSearchDialog {
     addRow(otherOption, otherValues);
     grid.setPadding(new Insets(2, 8, 2, 2));
     ScrollPane pane = Nodes.scrolling(grid);
+    pane.setMinHeight(Region.USE_PREF_SIZE); // A dialog would shrink it before anything else.
     pane.setPrefViewportHeight(ROW_HEIGHT * Math.min(VISIBLE_ROWS, grid.getRowCount()));
     return pane;
   }
 
   private void addRow(Node option, TextField values) {
-    values.setId("search-values-" + grid.getRowCount());
+    int place = grid.getChildren().size() / 2;
+    values.setId("search-values-" + place);
     GridPane.setHgrow(values, Priority.ALWAYS);
-    grid.addRow(grid.getRowCount(), option, values);
+    grid.addRow(place / COLUMNS, option, values);
   }
 
   private Node goal() {

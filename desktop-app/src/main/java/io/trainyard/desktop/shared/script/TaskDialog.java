@@ -58,7 +58,8 @@ final class TaskDialog extends Dialog<ButtonType> {
   }
 
   private void fitContent() {
-    if (getDialogPane().prefHeight(WIDTH) > getDialogPane().getScene().getHeight() + 1) {
+    if (getDialogPane().prefHeight(getDialogPane().getPrefWidth())
+        > getDialogPane().getScene().getHeight() + 1) {
       getDialogPane().getScene().getWindow().sizeToScene();
     }
   }

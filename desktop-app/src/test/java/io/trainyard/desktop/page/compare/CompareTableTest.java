@@ -9,10 +9,12 @@ import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.telemetry.MetricRange;
 import io.trainyard.desktop.CutOffTexts;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
@@ -56,20 +58,40 @@ class CompareTableTest {
   }
 
   @Test
-  void showsTheSettingsAndLatestValuesOfScripts() throws Exception {
-    Comparison comparison =
-        new Comparison(
-            List.of(outcome("a"), outcome("b")),
-            List.of(
-                new Setting(Setting.Key.HYPERPARAMETER, "command", List.of("python train.py", "-")),
-                new Setting(Setting.Key.HYPERPARAMETER, "config.torch", List.of("2.10", "-"))),
-            List.of(),
-            Map.of("reward", Map.of("a", 1.5)));
+  void saysEachThingAboutScriptsOnceAndMarksTheBestValues() throws Exception {
+    List<RunView> runs = List.of(script("a", "1e-3", 0.5, 0.2), script("b", "0.1", 0.4, 0.3));
+    Comparison comparison = Comparison.of(runs, _ -> SampleRuns.NO_SERIES, _ -> "");
 
-    assertThat(texts(comparison))
-        .containsSequence("Befehl", "python train.py", "–")
-        .containsSequence("config.torch", "2.10", "–")
-        .containsSequence("1,5", "–");
+    WindowThread.get(() -> {
+      CompareTable table =
+          new CompareTable(new Translations(Language.ENGLISH), new ActiveTheme(Theme.DARK));
+      table.show(
+          comparison,
+          NetworkComparison.NONE,
+          runs.stream().map(run -> new ComparedRun(run, 0)).toList(),
+          ClusterSnapshot.EMPTY);
+      assertThat(String.join("|", labels(table)))
+          .startsWith("a|b|val/loss, last|0.5|0.4|val/loss, best|0.2|0.3|lr|1e-3|0.1|Duration");
+      return assertThat(table.lookupAll(".compare-best"))
+          .extracting(cell -> ((Label) cell).getText())
+          .containsExactlyInAnyOrder("0.4", "0.2");
+    });
+    Setting command = new Setting(Setting.Key.HYPERPARAMETER, "command", List.of("a.py", "b.py"));
+    assertThat(ScriptRows.repeats(command, comparison.differing())).isFalse();
+  }
+
+  private static RunView script(String id, String rate, double last, double lowest) {
+    return SampleScripts.run(
+            id,
+            RunState.SUCCEEDED,
+            json -> {
+              json.withObject("/script/summary/latest").removeAll();
+              json.withArray("/script/spec/command").add("--lr=" + rate);
+              json.withObject("/script/config")
+                  .put("lr", rate)
+                  .put("auto/lr", Double.valueOf(rate).toString());
+            })
+        .with(null, Map.of("val/loss", new MetricRange(3, last, lowest, 1)));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.nio.file.Path;
@@ -54,6 +55,17 @@ class CompareViewModelTest {
 
     Comparison comparison = Objects.requireNonNull(viewModel.comparison().get());
     assertThat(comparison.outcomes()).extracting(Outcome::runId).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void comparesScriptsWithoutAskingForTheirCurves() {
+    cluster.setRuns(
+        SampleScripts.run("s", RunState.FAILED), SampleScripts.run("t", RunState.FAILED));
+    viewModel.show(List.of("s", "t"));
+    window.tasks().doAll();
+
+    Comparison comparison = Objects.requireNonNull(viewModel.comparison().get());
+    assertThat(comparison.outcomes()).extracting(Outcome::runId).containsExactly("s", "t");
   }
 
   @Test

@@ -276,4 +276,10 @@ class ScriptPageTest {
 
     assertThat(width).isEqualTo(1_000);
   }
+
+  @Test
+  void theAxisOfALossFitsItsValues() {
+    assertThat(MetricCard.config("loss", Double::toString).scale().linear(2, 3).from())
+        .isEqualTo(1.95);
+  }
 }

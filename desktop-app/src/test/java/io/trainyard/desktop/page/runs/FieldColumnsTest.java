@@ -7,6 +7,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricRange;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
@@ -76,11 +77,15 @@ class FieldColumnsTest {
   }
 
   @Test
-  void showsTheMainMetricsAndTheSettingsThatDiffer() throws Exception {
-    onWindow(() ->
-        assertThat(columns())
-            .containsSequence("last:val/acc", "last:loss", "config.lr")
-            .doesNotContain("config.size", "dataset"));
+  void showsTheMainMetricsAndTheSettingsThatDifferAfterTheScore() throws Exception {
+    onWindow(() -> {
+      assertThat(columns())
+          .containsSequence("last:val/acc", "last:loss", "config.lr")
+          .doesNotContain("config.size", "dataset");
+
+      cluster.setRuns(script("a", "1", 0.1), SampleRuns.estimated("t", 0.9, 0.9));
+      assertThat(columns()).containsSequence(RunsTableColumns.SCORE, "last:val/acc", "last:loss");
+    });
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.SampleScripts;
@@ -18,10 +19,12 @@ import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,8 @@ class ListedScriptsTest {
     assertThat(texts.modelNames().of(SCRIPT)).isEqualTo("Script · train.py");
     assertThat(new RunTexts(texts).progressText(SCRIPT)).isEqualTo("step 1,200");
     assertThat(new EstimateTexts(texts).figure(SCRIPT)).isEqualTo("0.875 val/acc");
+    var goal = Optional.of(new SearchGoal("loss", false, null));
+    assertThat(new ScriptTexts(texts).result(SCRIPT, goal)).contains("0.25 loss");
   }
 
   @Test

@@ -115,6 +115,17 @@ class SearchPageTest {
   }
 
   @Test
+  void anotherSearchHasItsBestTrialFirstAgain() throws Exception {
+    WindowThread.get(() -> {
+      openSearch(0);
+      table("#trials-table").getSortOrder().clear();
+      openSearch(1);
+      return assertThat(table("#trials-table").getSortOrder().getFirst().getText())
+          .isEqualTo("Validation accuracy");
+    });
+  }
+
+  @Test
   void opensTheBestRunFromTheTableAndFromItsButton() throws Exception {
     String best = Objects.requireNonNull(api.searches.get(0).bestRunId());
 

@@ -60,17 +60,17 @@ record ComputersView(List<Entry> computers) {
   }
 
   /** A table of several computers, or a sentence about the only one. */
-  List<String> lines() {
+  List<String> lines(@Nullable String me) {
     Stream<String> cores =
         computers.size() > 1
             ? table().lines(Style.PLAIN).stream()
             : computers.stream().flatMap(ComputersView::sentence);
-    return Stream.concat(cores, computers.stream().flatMap(ComputersView::scripts)).toList();
+    return Stream.concat(cores, computers.stream().flatMap(one -> scripts(one, me))).toList();
   }
 
-  private static Stream<String> scripts(Entry computer) {
+  private static Stream<String> scripts(Entry computer, @Nullable String me) {
     return Stream.ofNullable(computer.scripts())
-        .map(offer -> ScriptOfferText.sentence(computer.name(), offer));
+        .map(offer -> ScriptOfferText.sentence(computer.name(), offer, me));
   }
 
   private static Stream<String> sentence(Entry computer) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -76,10 +77,10 @@ public final class StatusCommand extends ProcessCommand {
       console.print(Json.text(ClusterStatusJson.of(status, runs, health, report)));
     } else if (report.isPresent()) {
       print(status.orElseThrow(), report.get());
-      if (cluster.token().startsWith(Person.TOKEN_PREFIX)) {
-        ifAnswered(cluster.client().people()::me).map(PersonText::you).ifPresent(console::print);
-      }
-      printDetails(report.get());
+      boolean host = !cluster.token().startsWith(Person.TOKEN_PREFIX);
+      Optional<Person> you = host ? Optional.empty() : ifAnswered(cluster.client().people()::me);
+      you.map(PersonText::you).ifPresent(console::print);
+      printDetails(report.get(), host ? Person.HOST : you.map(Person::name).orElse(null));
     } else if (status.isPresent()) {
       new LocalClusterStatusPrinter(console).print(status.get(), true);
       runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));
@@ -128,15 +129,15 @@ public final class StatusCommand extends ProcessCommand {
               .formatted(client.master().getAuthority()));
       console.print(PersonText.you(you));
       report.activities().forEach(console::print);
-      printDetails(report);
+      printDetails(report, you.name());
     }
     return ExitCode.OK;
   }
 
   private record Remote(URI address, Person you, ClusterView remote, List<ClusterEvent> events) {}
 
-  private void printDetails(MasterReport report) {
-    report.computers().lines().forEach(console::print);
+  private void printDetails(MasterReport report, @Nullable String me) {
+    report.computers().lines(me).forEach(console::print);
     report.problems().forEach(console::print);
     report.eventLines(Clock.system(ZoneId.systemDefault())).forEach(console::print);
   }

@@ -60,7 +60,7 @@ public final class ScriptsCommand extends ClusterCommand {
     ScriptPermission next = before.allowing(names, failure.isEmpty(), folders);
     // Those who were allowed in a sandbox would now run without one, too.
     List<String> asked = failure.isPresent() && before.needsSandbox() ? next.people() : names;
-    String question = "Allow scripts of " + String.join(", ", asked) + " on this computer?";
+    String question = "Allow " + whose(asked) + " on this computer?";
     if (!yes && !(console().isTerminal() && console().confirm(question))) {
       throw new UsageException("Nothing was allowed. Add --yes to confirm.");
     }
@@ -180,19 +180,28 @@ public final class ScriptsCommand extends ClusterCommand {
         Map.of("people", permission.people()), sentences(permission).toArray(String[]::new));
   }
 
-  private static List<String> sentences(ScriptPermission permission) {
+  private List<String> sentences(ScriptPermission permission) {
     Stream<String> folders =
         permission.folders().stream()
             .map(it ->
-                "Those of %s can %s %s."
-                    .formatted(it.person(), it.writable() ? "change" : "read", it.path()));
+                "The folder %s can be %s by %s."
+                    .formatted(
+                        it.path(),
+                        it.writable() ? "changed" : "read",
+                        whose(List.of(it.person()))));
     return Stream.concat(Stream.of(sentence(permission.people())), folders).toList();
   }
 
-  private static String sentence(List<String> people) {
+  private String sentence(List<String> people) {
     return people.isEmpty()
         ? "This computer runs no scripts. `trainyard scripts allow NAME` allows those of a person."
-        : "This computer runs the scripts of " + String.join(", ", people) + ".";
+        : "This computer runs " + whose(people) + ".";
+  }
+
+  /** Only the cluster knows who uses a computer that has joined it. */
+  private String whose(List<String> people) {
+    boolean joined = Files.exists(console().home().joinedClusterFile());
+    return ScriptOfferText.whose(people, joined ? null : Person.HOST);
   }
 
   private static List<String> checked(List<String> given) {

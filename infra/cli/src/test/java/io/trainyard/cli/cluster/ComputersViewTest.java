@@ -3,6 +3,7 @@ package io.trainyard.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import java.util.List;
@@ -31,11 +32,18 @@ class ComputersViewTest {
             "old 4 8.0 GB w");
   }
 
+  @Test
+  void theScriptsOfTheUserAreTheirOwn() {
+    Computer open = RELEASED.with(new ScriptOffer(List.of("alice", "host"), List.of(), null));
+
+    assertThat(lines(open)).containsExactly("old runs your scripts and those of alice.");
+  }
+
   private static List<String> lines(Computer... computers) {
     List<WorkerView> workers =
         Stream.of(computers)
             .map(on -> new WorkerView("UP", "w", "a", "cpu", 1, 1, List.of(), null, null, null, on))
             .toList();
-    return ComputersView.of(new WorkerList(workers)).lines();
+    return ComputersView.of(new WorkerList(workers)).lines("host");
   }
 }

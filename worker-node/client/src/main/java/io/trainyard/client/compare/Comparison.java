@@ -6,7 +6,7 @@ import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptSummary;
-import java.util.ArrayList;
+import io.trainyard.contract.telemetry.RunSeries;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,13 +63,18 @@ public record Comparison(
 
   /** The same, with other names for the models than those of the JSON. */
   public static Comparison of(RunsClient runs, List<String> ids, Function<RunView, String> models) {
-    List<RunView> views = new ArrayList<>();
-    List<Outcome> outcomes = new ArrayList<>();
-    for (String id : ids) {
-      RunView view = runs.find(id);
-      views.add(view);
-      outcomes.add(Outcome.of(view, runs.series(id, METRIC_POINTS)));
-    }
+    return of(ids.stream().map(runs::find).toList(), run -> series(runs, run), models);
+  }
+
+  /** Reads as much of the curves of a run as a comparison needs. */
+  public static RunSeries series(RunsClient runs, RunView run) {
+    return runs.series(run.runId(), METRIC_POINTS);
+  }
+
+  /** Compares runs that have been read. */
+  public static Comparison of(
+      List<RunView> views, Function<RunView, RunSeries> series, Function<RunView, String> models) {
+    List<Outcome> outcomes = views.stream().map(run -> Outcome.of(run, series.apply(run))).toList();
     return new Comparison(outcomes, Setting.differing(views, models), rank(views), latest(views));
   }
 

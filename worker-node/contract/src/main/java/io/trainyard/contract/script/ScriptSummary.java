@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +31,19 @@ public record ScriptSummary(
     findings = List.copyOf(findings);
   }
 
-  /** What lists sort a script by: its validation accuracy, or else its loss; null without both. */
+  /** The validation accuracy, or else a held-out loss, or else the training loss. */
+  public @Nullable String scoreName() {
+    String accuracy = LoggedNames.validationAccuracy(latest.keySet());
+    Stream<String> heldOut = latest.keySet().stream().filter(LoggedNames::isHeldOut);
+    return accuracy != null
+        ? accuracy
+        : heldOut.filter(it -> LoggedNames.quantity(it).equals("loss")).findFirst().orElse(loss);
+  }
+
+  /** What lists sort a script by: the last value of {@link #scoreName}; null without one. */
   public @Nullable Score score() {
     Double accuracy = latest.get(LoggedNames.validationAccuracy(latest.keySet()));
-    Double lastLoss = latest.get(loss);
+    Double lastLoss = latest.get(accuracy == null ? scoreName() : loss);
     if (accuracy != null && Double.isFinite(accuracy)) {
       return ScoreMetric.ACCURACY.of(accuracy > 1 ? accuracy / 100 : accuracy);
     }

@@ -92,7 +92,8 @@ class SearchServiceTest {
     String second = searches.submit(request, null, null).searchId();
 
     assertThat(journal.registry().searches().find(second).orElseThrow().nextRun().name())
-        .isEqualTo("mnist-search-2 1");
+        .isEqualTo("mnist-search-2 trial 1");
+    assertThat(RunNames.isGenerated("mnist-search-2 trial 1", ModelType.MLP)).isTrue();
     assertThat(RunNames.isGenerated("mnist-search-2 1", ModelType.MLP)).isTrue();
   }
 
