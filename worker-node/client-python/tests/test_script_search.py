@@ -31,9 +31,15 @@ def test_a_search_names_the_best_run_of_a_script(cluster, command, tmp_path, mon
         lines = command("search", *options, "--", sys.executable, "guess.py", "{x}")
         first = json.loads(lines.splitlines()[-1])["bestRunId"]
 
-        best = cluster.search_script(first, {"x": [50, 21]}, minimize="distance").wait()
+        search = cluster.search_script(first, {"x": [50, 21]}, minimize="distance")
+        best = search.wait()
+        config = best.details()["script"]["config"]
+        best.resume("30")
+        best.wait()
     finally:
         command("scripts", "deny")
 
     assert isinstance(best, trainyard.Run)
-    assert best.details()["script"]["config"]["x"] == "21"
+    assert config["x"] == "21"
+    trial = next(it for it in search.details()["trials"] if it["runId"] == best.id)
+    assert (trial["value"], trial["codedReason"]["code"]) == (1, "TRIAL_RESUMED")

@@ -58,6 +58,8 @@ public enum ReasonCode {
   SEARCH_METRIC_MISSING,
   /** The first trials of a search over a script failed (their number). */
   SEARCH_TRIALS_FAILED,
+  /** A script has gone on after the end of its search. */
+  TRIAL_RESUMED,
   CANCELLED_WITH_SEARCH,
   /** The trial was cancelled because the time of its search was over. */
   SEARCH_TIME_USED_UP,

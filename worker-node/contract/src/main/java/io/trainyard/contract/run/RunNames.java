@@ -19,7 +19,7 @@ public final class RunNames {
   /** Also leaves space for the number of a trial. */
   private static final int MAX_SEARCH_STEM = 48;
 
-  private static final Pattern OF_SEARCH = Pattern.compile(".*-search-\\d{1,6}( (trial )?\\d+)?");
+  private static final Pattern OF_SEARCH = Pattern.compile(".*-search-\\d{1,6}( \\d+)?");
 
   private static final String DETECTOR = "detector";
   private static final String PRETRAINED = "pretrained";

@@ -57,9 +57,9 @@ public record ScriptView(
         .limit(VALUES_IN_LISTS)
         .forEach(value -> first.put(value.getKey(), value.getValue()));
     // The score follows from it.
-    String accuracy = LoggedNames.validationAccuracy(summary.latest().keySet());
-    if (accuracy != null) {
-      first.put(accuracy, summary.latest().get(accuracy));
+    String scored = summary.scoreName();
+    if (summary.latest().containsKey(scored)) {
+      first.put(scored, summary.latest().get(scored));
     }
     return new ScriptView(
         spec,

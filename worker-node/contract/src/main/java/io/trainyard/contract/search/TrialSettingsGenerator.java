@@ -26,8 +26,7 @@ public final class TrialSettingsGenerator {
   /** If this many draws in a row give no new trial, the space has no more. */
   private static final int MAX_REPEATED_DRAWS = 100_000;
 
-  /** Leaves space for " trial 1000" in a name of 80 characters. */
-  private static final int LONGEST_NAME = 69;
+  private static final int LONGEST_NAME = 70;
 
   private TrialSettingsGenerator() {}
 
@@ -128,6 +127,6 @@ public final class TrialSettingsGenerator {
     }
     int end = Math.min(LONGEST_NAME, search.length());
     boolean splitsCharacter = Character.isHighSurrogate(search.charAt(end - 1));
-    return search.substring(0, splitsCharacter ? end - 1 : end).strip() + " trial " + number;
+    return search.substring(0, splitsCharacter ? end - 1 : end).strip() + " " + number;
   }
 }

@@ -129,7 +129,7 @@ class SearchRequestTest {
     assertThat(run.hyperparameters().additional())
         .as("the model's default is not stored")
         .isEqualTo(Map.of("shift", 0.1));
-    assertThat(run.name()).isEqualTo("n".repeat(69) + " trial 3");
+    assertThat(run.name()).isEqualTo("n".repeat(70) + " 3");
     assertThat(run.tags()).containsExactly("t");
   }
 

@@ -95,8 +95,7 @@ record FinalRuns(RunRegistry registry, Search search) {
   }
 
   private Submitted submit(String role, TrainingSpec spec, Run best, @Nullable Lineage parent) {
-    String name =
-        Objects.requireNonNullElse(best.spec().name(), "1").replaceFirst("(trial )?\\d+$", role);
+    String name = Objects.requireNonNullElse(best.spec().name(), "1").replaceFirst("\\d+$", role);
     int priority = search.spec().priority();
     return new Submitted(
         id(role),

@@ -1,5 +1,6 @@
 package io.trainyard.node.search;
 
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -204,7 +205,9 @@ public final class SearchViews {
   }
 
   private static TrialView trial(
-      Search search, int number, SearchTrial trial, Run run, StateExplanation reason) {
+      Search search, int number, SearchTrial trial, Run run, StateExplanation ofRun) {
+    StateExplanation reason =
+        run.resumed() == null ? ofRun : StateExplanation.of(ReasonCode.TRIAL_RESUMED);
     RunResult result = run.result();
     return new TrialView(
         number,

@@ -92,8 +92,7 @@ class SearchServiceTest {
     String second = searches.submit(request, null, null).searchId();
 
     assertThat(journal.registry().searches().find(second).orElseThrow().nextRun().name())
-        .isEqualTo("mnist-search-2 trial 1");
-    assertThat(RunNames.isGenerated("mnist-search-2 trial 1", ModelType.MLP)).isTrue();
+        .isEqualTo("mnist-search-2 1");
     assertThat(RunNames.isGenerated("mnist-search-2 1", ModelType.MLP)).isTrue();
   }
 
