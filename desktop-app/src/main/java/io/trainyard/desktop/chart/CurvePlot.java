@@ -1,7 +1,5 @@
 package io.trainyard.desktop.chart;
 
-import java.util.Optional;
-import java.util.Arrays;
 import io.trainyard.desktop.chart.ChartFrame.Curve;
 import java.awt.BasicStroke;
 import java.awt.Color;
@@ -9,7 +7,9 @@ import java.awt.Graphics2D;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.CrosshairState;
@@ -99,7 +99,8 @@ final class CurvePlot extends XYPlot {
       g2.setPaint(colour);
       g2.setStroke(stroke);
       // A thick line would be too thin where it is steep.
-      Optional<Path2D> dense = stroke.equals(MAIN) ? Optional.empty() : envelope(area, line, stroke);
+      Optional<Path2D> dense =
+          stroke.equals(MAIN) ? Optional.empty() : envelope(area, line, stroke);
       dense.ifPresentOrElse(g2::fill, () -> g2.draw(path(area, line, /* gaps= */ true)));
     }
   }

@@ -8,7 +8,6 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.SearchGoal;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,14 +44,9 @@ public record ScriptTexts(Translations texts) {
     Set<String> names = Logged.names(List.of(run));
     String loss = run.script().summary().loss();
     return goal.map(SearchGoal::metric)
-        .or(() -> Optional.ofNullable(LoggedNames.validationAccuracy(names)))
-        .or(() ->
-            names.stream()
-                .filter(name -> loss == null || LoggedNames.isHeldOut(name))
-                .min(
-                    Comparator.comparing((String name) -> !LoggedNames.isHeldOut(name))
-                        .thenComparing(LoggedNames::lowerIsBetter)))
-        .or(() -> Optional.ofNullable(loss));
+        .or(() -> LoggedNames.main(names))
+        .or(() -> Optional.ofNullable(loss))
+        .or(() -> names.stream().findFirst());
   }
 
   /** The last value of the {@link #mainMetric}, with its name. */

@@ -1,16 +1,15 @@
 package io.trainyard.desktop.page;
 
-import io.trainyard.contract.script.Resumption;
-import io.trainyard.contract.run.AttemptView;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptSpec;
@@ -20,6 +19,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.RunSeries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -71,12 +71,15 @@ public final class SampleScripts {
   public static RunView resumed(String id) {
     Instant first = Instant.EPOCH;
     Instant second = first.plus(Duration.ofDays(1));
-    var resumption = new Resumption(1, 0, 1, new Resumption.Steps(0, 0), 60_000, List.of(), List.of());
+    var resumption =
+        new Resumption(1, 0, 1, new Resumption.Steps(0, 0), 60_000, List.of(), List.of());
     return run(
         id,
         RunState.SUCCEEDED,
         json -> {
-          json.put("attempt", 2).putPOJO("startedAt", first).putPOJO("endedAt", second.plusSeconds(30));
+          json.put("attempt", 2)
+              .putPOJO("startedAt", first)
+              .putPOJO("endedAt", second.plusSeconds(30));
           json.putPOJO("attempts", List.of(attempt(1, first, 60), attempt(2, second, 30)));
           json.withObject("/script").putPOJO("resumed", resumption);
         });
@@ -84,7 +87,17 @@ public final class SampleScripts {
 
   private static AttemptView attempt(int number, Instant start, int seconds) {
     return new AttemptView(
-        number, "laptop", "SUCCEEDED", null, start, start, start.plusSeconds(seconds), null, null, null, null);
+        number,
+        "laptop",
+        "SUCCEEDED",
+        null,
+        start,
+        start,
+        start.plusSeconds(seconds),
+        null,
+        null,
+        null,
+        null);
   }
 
   public static RunView silent(String id) {

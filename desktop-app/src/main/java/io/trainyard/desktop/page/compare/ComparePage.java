@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.compare;
 
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.telemetry.MetricRange;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -156,7 +157,13 @@ public final class ComparePage extends Page {
   private void runsChanged(List<ComparedRun> before) {
     if (!LegendEntry.of(before).equals(LegendEntry.of(runs()))) {
       refresh();
+    } else if (shows(Tab.RESULTS) && !metrics(before).equals(metrics(runs()))) {
+      showComparison();
     }
+  }
+
+  private static List<Map<String, MetricRange>> metrics(List<ComparedRun> runs) {
+    return runs.stream().filter(ComparedRun::isScript).map(it -> it.run().metrics()).toList();
   }
 
   private boolean offers(Tab wanted) {

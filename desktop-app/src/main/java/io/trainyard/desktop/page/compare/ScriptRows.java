@@ -6,11 +6,13 @@ import io.trainyard.contract.internal.runs.RunField.Logged;
 import io.trainyard.contract.internal.runs.RunField.Statistic;
 import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.ScriptWork;
 import io.trainyard.contract.search.SearchGoal;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +50,7 @@ record ScriptRows(Translations texts, List<RunView> runs, List<SearchGoal> goals
     Optional<SearchGoal> goal = goals.stream().filter(it -> it.metric().equals(metric)).findFirst();
     boolean lower = goal.map(it -> !it.maximize()).orElse(LoggedNames.lowerIsBetter(metric));
     Map<String, Double> last = values(Statistic.LAST, metric);
-    if (goal.isEmpty() && !lower && !LoggedNames.isHeldOut(metric)) {
+    if (goal.isEmpty() && !LoggedNames.isQuality(metric)) {
       return List.of(new Row(texts.get("compare.last", metric), last, null));
     }
     Map<String, Double> best = values(lower ? Statistic.MIN : Statistic.MAX, metric);
@@ -77,18 +79,29 @@ record ScriptRows(Translations texts, List<RunView> runs, List<SearchGoal> goals
         all.stream().filter(it -> it.word().matches("config\\.(?!auto/).*")).toList();
     if (!setting.word().equals("command")) {
       return setting.word().startsWith("config.auto/")
-          && named.stream().anyMatch(it -> keys(it.values()).equals(keys(setting.values())));
+          && named.stream()
+              .anyMatch(it ->
+                  haveCommonWord(it, setting) && keys(it.values()).equals(keys(setting.values())));
     }
     // A command without the values that have rows of their own.
     Set<List<FieldValue>> remainders = new HashSet<>();
     for (int run = 0; run < setting.values().size(); run++) {
       var words = new ArrayList<>(keys(List.of(setting.values().get(run).split("[ =]"))));
       for (Setting other : named) {
-        words.removeAll(keys(other.values().subList(run, run + 1)));
+        words.remove(FieldValue.of(other.values().get(run)));
       }
       remainders.add(words);
     }
     return remainders.size() == 1;
+  }
+
+  private static boolean haveCommonWord(Setting one, Setting other) {
+    return !Collections.disjoint(wordsOf(one), wordsOf(other));
+  }
+
+  private static List<String> wordsOf(Setting setting) {
+    String name = setting.word().substring(ScriptWork.CONFIG.length());
+    return LoggedNames.words(name.replaceAll("\\blr\\b", "learning_rate"));
   }
 
   private static List<FieldValue> keys(List<String> values) {

@@ -120,7 +120,7 @@ final class RunCard extends VBox {
     } else {
       progress.show(formats.integer(metrics.script().step()), texts.get("script.steps"));
       ScriptTexts.mainMetric(run, context.snapshot().goalOf(run))
-          .filter(metric -> !metric.equals(metrics.script().loss()))
+          .filter(metric -> !metric.equals(run.script().summary().loss()))
           .ifPresent(this::showMetric);
     }
   }

@@ -15,8 +15,8 @@ import javafx.scene.control.ComboBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses between the one curve of a resumed script and all points of an attempt. Only there can
- * the points be seen that a later attempt has replaced.
+ * Chooses between the one curve of a resumed script and the curves of one attempt, which also have
+ * the points that a later attempt has replaced.
  */
 final class AttemptChoice extends ComboBox<AttemptChoice.Entry> {
   private final PageContext context;

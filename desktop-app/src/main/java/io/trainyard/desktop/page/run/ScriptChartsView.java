@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.run;
 
-import javafx.scene.Node;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.HPos;
 import javafx.geometry.VPos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;

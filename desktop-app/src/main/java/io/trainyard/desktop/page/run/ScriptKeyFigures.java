@@ -9,7 +9,6 @@ import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.shared.curves.ScriptCurves;
 import io.trainyard.desktop.text.LocalFormats;
-import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Instant;

@@ -10,7 +10,6 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
-import io.trainyard.desktop.shared.curves.ComparisonCharts;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.ReasonTexts;

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.shared.curves;
 
-import java.time.Duration;
-import io.trainyard.desktop.context.PageContext;
 import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.script.ScriptData;
@@ -11,6 +9,8 @@ import io.trainyard.contract.telemetry.RunSeries;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Point;
+import io.trainyard.desktop.context.PageContext;
+import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -96,11 +96,17 @@ public final class ScriptCurves {
   /** Loads all that one attempt has logged. Blocking. */
   public static ScriptCurves ofAttempt(PageContext context, String runId, int attempt) {
     ScriptCurves curves = new ScriptCurves();
-    context.client().runs().forEachMetric(runId, attempt, metric -> {
-      if (metric instanceof Metric.Iteration batch && batch.script() != null) {
-        curves.add(batch, batch.script());
-      }
-    });
+    context
+        .client()
+        .runs()
+        .forEachMetric(
+            runId,
+            attempt,
+            metric -> {
+              if (metric instanceof Metric.Iteration batch && batch.script() != null) {
+                curves.add(batch, batch.script());
+              }
+            });
     return curves;
   }
 

@@ -85,7 +85,7 @@ public final class ScriptSearchDialog {
     rows.values().stream().findFirst().orElse(otherOption).requestFocus();
   }
 
-  ScrollPane arguments(List<ScriptArgument> arguments) {
+  private ScrollPane arguments(List<ScriptArgument> arguments) {
     for (ScriptArgument argument : arguments) {
       CheckBox tick = new CheckBox(argument.option());
       tick.setMnemonicParsing(false);

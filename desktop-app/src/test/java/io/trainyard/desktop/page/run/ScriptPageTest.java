@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.desktop.shared.curves.ScriptCurves;
-import io.trainyard.contract.telemetry.MetricHistory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.api.Route;
@@ -12,10 +10,12 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.UnsentFiles;
+import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
+import io.trainyard.desktop.shared.curves.ScriptCurves;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -237,7 +237,9 @@ class ScriptPageTest {
   void showsThePointsOfAnAttemptThatALaterOneHasReplaced() throws Exception {
     master.onQuery(
         RUN + "/metrics",
-        _ -> new MetricHistory("s", 0, List.of(SampleScripts.batch(1, 500, Map.of("f1", 7.0))), null));
+        _ ->
+            new MetricHistory(
+                "s", 0, List.of(SampleScripts.batch(1, 500, Map.of("f1", 7.0))), null));
     RunView run = SampleScripts.resumed("s");
 
     AttemptChoice.Shown shown =

@@ -1,6 +1,5 @@
 package io.trainyard.desktop.shared.curves;
 
-import io.trainyard.contract.script.ScriptPoint;
 import static io.trainyard.desktop.page.SampleScripts.batch;
 import static io.trainyard.desktop.page.SampleScripts.series;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.RunSeries;
@@ -72,7 +72,8 @@ class ScriptCurvesTest {
     log(5, 0, "loss", 2);
     var point = new ScriptPoint(1, 9_000_000, Map.of("loss", 1.0));
 
-    telemetry.metrics(List.of(batch(2, 9_000, null, new ScriptData(List.of(point), null, "loss", null))));
+    telemetry.metrics(
+        List.of(batch(2, 9_000, null, new ScriptData(List.of(point), null, "loss", null))));
 
     assertThat(telemetry.trainingLoss().get(1).atMillis()).isEqualTo(5_000);
   }

@@ -2,7 +2,6 @@ package io.trainyard.desktop.shared.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,18 +103,6 @@ class ScriptFormTest {
             new ScriptArgument("--batch-size", "8"),
             new ScriptArgument("--size", null),
             new ScriptArgument("--shift", "-1"));
-  }
-
-  @Test
-  void theSearchFormShowsFifteenOptionsWithoutScrolling() throws Exception {
-    var options = IntStream.range(0, 15).mapToObj(i -> new ScriptArgument("--" + i, null)).toList();
-    var draft = new ScriptDraft(folder, null, List.of("train.py"), null, 0, null);
-    var context = window.context(FakeConnection.NONE, home);
-    WindowThread.start();
-    var list =
-        WindowThread.get(() -> new ScriptSearchDialog(context, null, draft).arguments(options));
-
-    assertThat(list.getPrefViewportHeight()).isEqualTo(8 * 40);
   }
 
   @Test

@@ -10,8 +10,6 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.RunSeries;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.trainyard.contract.run;
 
-import io.trainyard.contract.script.Resumption;
-import java.time.Duration;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.contract.telemetry.MetricRange;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

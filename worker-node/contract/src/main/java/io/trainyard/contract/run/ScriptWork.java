@@ -51,7 +51,7 @@ public record ScriptWork(ScriptView script) implements RunWork {
     };
   }
 
-  /** The only score that is recognised among a script's metrics is the validation accuracy. */
+  /** The figures of a script that stand beside those of trainings are accuracies. */
   @Override
   public ScoreMetric scoreMetric() {
     return ScoreMetric.ACCURACY;

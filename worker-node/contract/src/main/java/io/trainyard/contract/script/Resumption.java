@@ -84,6 +84,7 @@ public record Resumption(
   }
 
   Resumption withoutEarlier() {
-    return new Resumption(afterAttempt, addedArguments, sequence, steps, tookMillis, List.of(), List.of());
+    return new Resumption(
+        afterAttempt, addedArguments, sequence, steps, tookMillis, List.of(), List.of());
   }
 }

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,19 +34,20 @@ public record ScriptSummary(
   /** The validation accuracy, or else a held-out loss, or else the training loss. */
   public @Nullable String scoreName() {
     String accuracy = LoggedNames.validationAccuracy(latest.keySet());
-    Stream<String> heldOut = latest.keySet().stream().filter(LoggedNames::isHeldOut);
-    return accuracy != null
+    return accuracy != null && Double.isFinite(latest.getOrDefault(accuracy, Double.NaN))
         ? accuracy
-        : heldOut.filter(it -> LoggedNames.quantity(it).equals("loss")).findFirst().orElse(loss);
+        : LoggedNames.heldOut(latest.keySet(), Set.of("loss")).orElse(loss);
   }
 
   /** What lists sort a script by: the last value of {@link #scoreName}; null without one. */
   public @Nullable Score score() {
-    Double accuracy = latest.get(LoggedNames.validationAccuracy(latest.keySet()));
-    Double lastLoss = latest.get(accuracy == null ? scoreName() : loss);
-    if (accuracy != null && Double.isFinite(accuracy)) {
-      return ScoreMetric.ACCURACY.of(accuracy > 1 ? accuracy / 100 : accuracy);
+    String name = scoreName();
+    Double value = latest.get(name);
+    if (name == null || value == null) {
+      return null;
     }
-    return lastLoss == null ? null : ScoreMetric.LOSS.of(lastLoss);
+    return name.equals(LoggedNames.validationAccuracy(List.of(name)))
+        ? ScoreMetric.ACCURACY.of(value > 1 ? value / 100 : value)
+        : ScoreMetric.LOSS.of(value);
   }
 }

@@ -3,7 +3,6 @@ package io.trainyard.contract.script;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.series.LoggedNames;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

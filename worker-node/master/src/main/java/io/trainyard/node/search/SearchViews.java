@@ -1,7 +1,7 @@
 package io.trainyard.node.search;
 
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;

@@ -1,9 +1,9 @@
 package io.trainyard.node.run;
 
-import java.time.Duration;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.telemetry.Counting;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,9 @@ public record Attempt(
 
   /** Returns 0 unless it has started and ended. */
   public long tookMillis() {
-    return startedAt == null || endedAt == null ? 0 : Duration.between(startedAt, endedAt).toMillis();
+    return startedAt == null || endedAt == null
+        ? 0
+        : Duration.between(startedAt, endedAt).toMillis();
   }
 
   public boolean isSetAside() {

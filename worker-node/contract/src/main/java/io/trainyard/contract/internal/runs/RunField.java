@@ -9,7 +9,6 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.telemetry.MetricRange;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -5,8 +5,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,12 @@ public final class LoggedNames {
 
   /** Lightning logs a metric twice, with these endings. */
   private static final Set<String> INTERVALS = Set.of("step", "epoch");
+
+  private static final Set<String> ACCURACIES = Set.of("accuracy", "acc");
+  private static final Set<String> SCORES =
+      Set.of(
+          "f1 auc auroc map iou miou dice bleu rouge r2 psnr ssim precision recall reward score"
+              .split(" "));
 
   private static final Set<String> COSTS =
       Set.of(
@@ -79,16 +87,35 @@ public final class LoggedNames {
         : String.join(" ", rest.subList(0, rest.size() - (interval ? 1 : 0)));
   }
 
-  /** Of several, validation comes before test, and then the fewest words; null without any. */
+  /** Returns null without any. */
   public static @Nullable String validationAccuracy(Collection<String> names) {
+    return heldOut(names, ACCURACIES).orElse(null);
+  }
+
+  /** Whether it says how good a model is, unlike a duration or a speed. */
+  public static boolean isQuality(String name) {
+    return lowerIsBetter(name)
+        || words(name).stream()
+            .anyMatch(word -> ACCURACIES.contains(word) || SCORES.contains(word));
+  }
+
+  /** The held-out metric that says best how good a model is. */
+  public static Optional<String> main(Collection<String> names) {
+    return Stream.of(ACCURACIES, SCORES, Set.of("loss"), COSTS)
+        .flatMap(quantities -> heldOut(names, quantities).stream())
+        .findFirst();
+  }
+
+  /**
+   * Of several with one of these words, validation comes before test, and then the fewest words.
+   */
+  public static Optional<String> heldOut(Collection<String> names, Set<String> quantities) {
     return names.stream()
         // Lists ask this for each run, and splitting all their names would take most of the time.
-        .filter(name -> name.toLowerCase(Locale.ROOT).contains("acc"))
-        .filter(name -> words(name).contains("accuracy") || words(name).contains("acc"))
-        .filter(LoggedNames::isHeldOut)
+        .filter(name -> quantities.stream().anyMatch(name.toLowerCase(Locale.ROOT)::contains))
+        .filter(name -> words(name).stream().anyMatch(quantities::contains) && isHeldOut(name))
         .min(
             Comparator.comparing((String name) -> words(name).contains("test"))
-                .thenComparingInt(name -> words(name).size()))
-        .orElse(null);
+                .thenComparingInt(name -> words(name).size()));
   }
 }

@@ -21,11 +21,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,8 +85,10 @@ final class FileSnapshots {
     }
     try {
       Map<String, WrittenFiles.Entry> written = written();
-      List<String> deleted = outdated(written.keySet(), written, /* all= */ true);
       boolean succeeded = Objects.equals(end.exitCode(), 0);
+      // After any other end, it is not certain that the last files are whole.
+      List<String> deleted =
+          succeeded ? outdated(written.keySet(), written, /* all= */ true) : List.of();
       new StoredCopies(stored, deleted, succeeded).saveIn(workspace);
     } catch (IOException e) {
       // On a full disk, the results must still be sent.
@@ -122,20 +126,22 @@ final class FileSnapshots {
     written().entrySet().stream()
         .limit(MAX_FILES)
         .forEach(file -> chosen.put(file.getKey(), file.getValue()));
-    boolean complete = true;
+    Set<String> waiting = new HashSet<>();
     for (Map.Entry<String, WrittenFiles.Entry> file : chosen.entrySet()) {
       String name = file.getKey();
       if (!file.getValue().equals(taken.get(name)) && !store(name, file.getValue())) {
-        complete &= !ScriptResults.isWeights(name);
+        waiting.add(ScriptResults.familyOf(name));
       }
     }
     refusals.keySet().retainAll(chosen.values());
     List<String> outdated = outdated(chosen.keySet(), taken, /* all= */ false);
-    if (!complete) {
-      // The weights that wait may be the successor of these.
-      outdated.stream()
-          .filter(ScriptResults::isWeights)
-          .max(Comparator.comparingLong(this::changedNanos))
+    // A file that waits may be the successor of these.
+    List<String> before = List.copyOf(outdated);
+    for (String family : waiting) {
+      newest(before, name -> ScriptResults.familyOf(name).equals(family))
+          .or(() ->
+              newest(
+                  before, name -> ScriptResults.isWeights(name) && ScriptResults.isWeights(family)))
           .ifPresent(outdated::remove);
     }
     if (ended.getCount() > 0) {
@@ -146,6 +152,10 @@ final class FileSnapshots {
       }
       noteCopies();
     }
+  }
+
+  private Optional<String> newest(List<String> names, Predicate<String> wanted) {
+    return names.stream().filter(wanted).max(Comparator.comparingLong(this::changedNanos));
   }
 
   /** In the order in which the run gets them. */

@@ -31,7 +31,8 @@ final class ScriptResults {
   private static final String FOLDER = "script/";
   private static final Pattern WEIGHTS =
       Pattern.compile(
-          "(?i).*\\.(pt|pth|tar|msgpack|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib)");
+          "(?i).*\\.(pt|pth|tar|msgpack|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib"
+              + "|pickle|zip|npz|data-\\d+-of-\\d+)");
   private static final Pattern DATA =
       Pattern.compile("(?i)(.*/)?\\.?(data|datasets?|downloads?|cache)/.*");
 
@@ -71,6 +72,11 @@ final class ScriptResults {
 
   static boolean isWeights(String name) {
     return WEIGHTS.matcher(name).matches();
+  }
+
+  /** The same for the files that a script writes again under new numbers. */
+  static String familyOf(String name) {
+    return name.replaceAll("(?<!\\.h)\\d+", "0"); // The extension .h5 stays.
   }
 
   boolean hasWeights() {

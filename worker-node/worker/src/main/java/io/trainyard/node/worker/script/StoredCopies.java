@@ -27,6 +27,7 @@ import java.util.zip.ZipFile;
  */
 record StoredCopies(Map<String, Long> bytes, List<String> deleted, boolean succeeded) {
   private static final byte[] ZIP_START = {'P', 'K', 3, 4};
+  private static final int MAX_JSON_BYTES = 10_000_000;
 
   static StoredCopies of(ScriptWorkspace workspace) throws IOException {
     try {
@@ -48,13 +49,35 @@ record StoredCopies(Map<String, Long> bytes, List<String> deleted, boolean succe
   /** Whether a kill has probably interrupted its writing, so that a resume must not get it. */
   boolean seemsCutOff(String name, Path file) throws IOException {
     long size = file.toFile().length();
-    long stored = bytes.getOrDefault(name, 0L);
+    long stored = bytes.containsKey(name) ? bytes.get(name) : usualBytes(name);
     if (succeeded || !file.toFile().canRead()) {
       return false;
     } else if (beginsAsZip(file)) {
       return !isWholeZip(file);
     }
-    return size < stored || (size == 0 && ScriptResults.isWeights(name));
+    return (size < stored && !isWholeJson(name, file))
+        || (size == 0 && ScriptResults.isWeights(name));
+  }
+
+  /** Weights with another number are about as large. Their headers differ by some bytes. */
+  private long usualBytes(String name) {
+    String family = ScriptResults.familyOf(name);
+    return bytes.entrySet().stream()
+        .filter(it ->
+            ScriptResults.isWeights(name) && ScriptResults.familyOf(it.getKey()).equals(family))
+        .mapToLong(it -> it.getValue() - it.getValue() / 100)
+        .min()
+        .orElse(0);
+  }
+
+  private static boolean isWholeJson(String name, Path file) throws IOException {
+    try {
+      return name.endsWith(".json")
+          && Files.size(file) < MAX_JSON_BYTES
+          && Json.tree(Files.readAllBytes(file)).isContainerNode();
+    } catch (JsonProcessingException cutOff) {
+      return false;
+    }
   }
 
   private static boolean beginsAsZip(Path file) throws IOException {

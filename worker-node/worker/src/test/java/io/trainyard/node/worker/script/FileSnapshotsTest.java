@@ -128,6 +128,44 @@ class FileSnapshotsTest extends ScriptWorkspaceFixture {
   }
 
   @Test
+  void aCutOffCheckpointWithANewNumberReplacesNone() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    Path folder = workspace().script();
+    snapshots.during(() -> {
+      write("ckpt_5.safetensors", "checkpoint_5", "state.json");
+      snapshots.round();
+      Files.delete(folder.resolve("ckpt_5.safetensors"));
+      Files.delete(folder.resolve("checkpoint_5"));
+      Files.writeString(folder.resolve("ckpt_6.safetensors"), "ck");
+      Files.writeString(folder.resolve("state.json"), "{}");
+      return new ScriptEnd(RunState.FAILED, null, 137);
+    });
+
+    finish();
+
+    assertThat(master.files)
+        .containsOnlyKeys("ckpt_5.safetensors", "checkpoint_5", "state.json")
+        .containsEntry("state.json", "{}");
+  }
+
+  @Test
+  void smallNewFilesDoNotReplaceTheLargeOnesWhoseSuccessorsWait() throws Exception {
+    FileSnapshots snapshots = snapshots();
+    List<String> first = List.of("5-model.safetensors", "5-flax-checkpoint", "5.pth");
+    write(first.toArray(String[]::new));
+    snapshots.round();
+    for (String name : first) {
+      Files.delete(workspace().script().resolve(name));
+    }
+    master.room = 6;
+    write("10-model.safetensors", "10-flax-checkpoint", "10.pth");
+
+    snapshots.round();
+
+    assertThat(master.files).containsOnlyKeys("5-model.safetensors", "5-flax-checkpoint", "10.pth");
+  }
+
+  @Test
   void theEndRemovesWhatTheScriptHasDeletedSinceTheLastSnapshot() throws Exception {
     FileSnapshots snapshots = snapshots();
     snapshots.during(() -> {
