@@ -8,6 +8,7 @@ import io.trainyard.simd.tile.GemmTile;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -173,15 +174,31 @@ public final class SimdNetwork {
    * statistics of batch norm change.
    *
    * @param maxItems limits the size of a micro-batch further
+   * @param iteration the higher it is, the less the running statistics move
    */
-  public void gradient(float[] features, int batchSize, int maxItems, Loss loss, FloatBuffer sum) {
+  public void gradient(
+      float[] features,
+      int batchSize,
+      int maxItems,
+      long seed,
+      long iteration,
+      Loss loss,
+      FloatBuffer sum) {
     GradientAccumulator accumulator = new GradientAccumulator(sum);
-    for (Pass pass : passes(batchSize, Math.min(maxItems, microBatchSize), true, 0, 0)) {
+    for (Pass pass : passes(batchSize, Math.min(maxItems, microBatchSize), true, seed, iteration)) {
       GradientReceiver receiver =
           accumulator.forMicroBatch(
               pass.position().isFirst(), pass.position().isLast(), accumulator.storing());
       splitter.runAsBusyThread(() -> trainMicroBatch(features, pass, loss, receiver));
     }
+  }
+
+  /** Updates the parameters with a {@link #gradient}. The network needs a whole-gradient update. */
+  public void apply(
+      FloatBuffer gradient, int items, OptimizerStep step, FloatBuffer optimizerState) {
+    splitter.runAsBusyThread(() ->
+        Objects.requireNonNull(wholeGradientUpdate)
+            .apply(parameters, optimizerState, gradient, step, items));
   }
 
   private void trainMicroBatch(float[] features, Pass pass, Loss loss, GradientReceiver receiver) {

@@ -11,17 +11,21 @@ import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.engine.train.merging.LargeSteps;
 import java.util.Map;
 
 /**
- * Raises the default epochs of a run that many free computers will share, because their stale
- * results cost accuracy. docs/reference/performance.md has the measurements.
+ * Raises the default epochs of a run that many free computers will share, because stale results and
+ * large steps cost accuracy. docs/reference/performance.md has the measurements.
  */
 record SharedEpochs(TrainingData data, TrainingTime time) {
   private static final int MIN_COMPUTERS = 4;
 
   /** Each helper adds this fraction of the usual epochs. */
   private static final double FRACTION_PER_HELPER = 0.06;
+
+  /** The size of a large step does not depend on how many computers share it. */
+  private static final double FACTOR_OF_LARGE_STEPS = 1.3;
 
   /** The run keeps its epochs unless it still ends sooner than on one computer. */
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
@@ -48,6 +52,10 @@ record SharedEpochs(TrainingData data, TrainingTime time) {
       return 1;
     }
     int computers = time.times(model, settings).used();
+    if (computers >= LargeSteps.MIN_COMPUTERS
+        && LargeSteps.suit(data.layout(model, settings), settings)) {
+      return FACTOR_OF_LARGE_STEPS;
+    }
     return computers < MIN_COMPUTERS ? 1 : 1 + FRACTION_PER_HELPER * (computers - 1);
   }
 

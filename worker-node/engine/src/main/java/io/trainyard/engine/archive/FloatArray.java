@@ -136,6 +136,21 @@ public final class FloatArray {
     }
   }
 
+  /** Adds an array of the same length, multiplied by a factor. */
+  public void add(FloatArray other, float factor) {
+    float[] own = new float[BLOCK];
+    float[] theirs = new float[BLOCK];
+    for (int first = 0; first < length(); first += BLOCK) {
+      int count = Math.min(BLOCK, length() - first);
+      get(first, own, count);
+      other.get(first, theirs, count);
+      for (int i = 0; i < count; i++) {
+        own[i] += factor * theirs[i];
+      }
+      put(first, own, count);
+    }
+  }
+
   /** Returns the L2 norm. */
   public double norm() {
     float[] block = new float[BLOCK];

@@ -4,6 +4,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.util.List;
@@ -15,6 +16,12 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 sealed interface Computation permits SimdComputation, Dl4jComputation, LoraComputation {
+  /**
+   * Large steps are few, so the running statistics of batch norm must follow them as quickly as
+   * they otherwise do in this early iteration.
+   */
+  long STATISTICS_ITERATION = 12;
+
   /**
    * Returns the parameters and the optimizer's state in DL4J's order. A training step may reorder
    * them in place, so call this again after each step.
@@ -30,6 +37,12 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
   /** Runs forward pass, loss, backward pass and optimizer update, and counts the iteration. */
   StepResult trainStep(Batch batch, StepSettings settings);
 
+  /** See {@link Network#addGradient}. */
+  StepResult addGradient(Batch batch, StepSettings settings, FloatArray sum);
+
+  /** See {@link Network#applyGradient}. */
+  void applyGradient(FloatArray sum, int items, StepSettings settings);
+
   /**
    * Gives a probe the outputs and the gradient of the layers for these items, or for those of the
    * next step. Of the parameters, only the running statistics of batch norm may change.
@@ -44,7 +57,7 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
    *
    * @param classWeights the weight of each class in the loss; null if all count the same
    * @param seed the seed of dropout and importance sampling
-   * @param shardsPerBatch see {@link Network#trainStep(Batch, double)}
+   * @param shardsPerBatch see {@link Network#trainStep(Batch, double)}; below 1 for a large step
    * @param batchWeight multiplies the batch's mean gradient; it is 1 except for a tiny batch
    */
   @SuppressWarnings("ArrayRecordComponent")

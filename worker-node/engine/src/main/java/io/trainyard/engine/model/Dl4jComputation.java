@@ -5,6 +5,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.dl4j.Dl4jLayerOutputs;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.dl4j.Dl4jUpdate;
@@ -104,7 +105,7 @@ final class Dl4jComputation implements Computation {
     if (!ProbeSize.of(layout.description(), items.items()).fuses()) {
       layerOutputs.observe(features, /* training= */ true, probe);
     }
-    backpropagate(features, arrays.targets(items), items.items());
+    backpropagate(features, arrays.targets(items), items.items(), network.iteration());
     probe.addGradient(
         ParameterStore.of(Objects.requireNonNull(network.gradients())).buffer(), items.items());
   }
@@ -118,26 +119,49 @@ final class Dl4jComputation implements Computation {
 
   @Override
   public StepResult trainStep(Batch batch, StepSettings settings) {
+    StepResult result = gradient(batch, settings, network.iteration());
+    update(batch.items(), settings);
+    network.setIteration(network.iteration() + 1);
+    return result;
+  }
+
+  @Override
+  public StepResult addGradient(Batch batch, StepSettings settings, FloatArray sum) {
+    StepResult result = gradient(batch, settings, STATISTICS_ITERATION);
+    sum.add(ParameterStore.of(Objects.requireNonNull(network.gradients())), 1);
+    return result;
+  }
+
+  @Override
+  public void applyGradient(FloatArray sum, int items, StepSettings settings) {
+    ParameterStore.of(Objects.requireNonNull(network.gradients())).set(sum);
+    update(items, settings);
+  }
+
+  private StepResult gradient(Batch batch, StepSettings settings, long iteration) {
     applyClassWeights(settings.classWeights());
-    groups.setDl4jRate(settings.learningRate());
     Score score =
         network.iteration() % SCORE_INTERVAL == 0 ? target.score(batch, predict(batch)) : null;
     Nd4j.getRandom().setSeed(settings.seed());
-    double loss = backpropagate(arrays.features(batch), arrays.targets(batch), batch.items());
+    INDArray features = arrays.features(batch);
+    return new StepResult(
+        backpropagate(features, arrays.targets(batch), batch.items(), iteration), score);
+  }
+
+  private void update(int items, StepSettings settings) {
+    groups.setDl4jRate(settings.learningRate());
     update.apply(
         new Dl4jUpdate.Step(
             settings.learningRate(), weightDecay, groups.all(), settings.batchWeight()),
-        batch.items());
-    network.setIteration(network.iteration() + 1);
-    return new StepResult(loss, score);
+        items);
   }
 
   /** Sums the gradients of the same groups of items in which the fast path applies batch norm. */
-  private double backpropagate(INDArray features, INDArray targets, int items) {
+  private double backpropagate(INDArray features, INDArray targets, int items, long iteration) {
     int[] starts = BatchStatistics.groups(items, normalizedItems);
     int count = starts.length - 1;
     if (count == 1) {
-      return backpropagateGroup(features, targets, network.iteration());
+      return backpropagateGroup(features, targets, iteration);
     }
     INDArray gradient = Objects.requireNonNull(network.gradients());
     double loss = 0;
@@ -147,9 +171,7 @@ final class Dl4jComputation implements Computation {
         loss +=
             (starts[i + 1] - starts[i])
                 * backpropagateGroup(
-                    features.get(rows).dup('c'),
-                    targets.get(rows).dup('c'),
-                    (long) network.iteration() * count + i);
+                    features.get(rows).dup('c'), targets.get(rows).dup('c'), iteration * count + i);
         sum.addi(gradient);
       }
       gradient.assign(sum);

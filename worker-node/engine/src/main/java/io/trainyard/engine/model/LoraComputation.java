@@ -113,6 +113,16 @@ final class LoraComputation implements Computation {
     return loss.result();
   }
 
+  @Override
+  public StepResult addGradient(Batch batch, StepSettings settings, FloatArray sum) {
+    throw new IllegalStateException("only Muon takes large steps, and it cannot fine-tune");
+  }
+
+  @Override
+  public void applyGradient(FloatArray sum, int items, StepSettings settings) {
+    throw new IllegalStateException("only Muon takes large steps, and it cannot fine-tune");
+  }
+
   /**
    * Another pass through the encoder would take as long as a step, so the probe watches the next
    * one.

@@ -193,16 +193,34 @@ public final class Network implements TrainableNetwork {
    */
   public double trainStep(Batch batch, double shardsPerBatch) {
     // The seed depends only on the run's seed and the iteration, so a resume has the same dropout.
-    long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
-    Computation.StepResult result =
+    return lossOf(
         computation.trainStep(
-            batch,
-            new Computation.StepSettings(
-                learningRate,
-                classWeights,
-                seed,
-                shardsPerBatch,
-                batchWeight(batch, shardsPerBatch)));
+            batch, settings(iteration(), shardsPerBatch, batchWeight(batch, shardsPerBatch))));
+  }
+
+  /**
+   * Adds the gradient of a batch, summed over its items, to that of a large step. Of the
+   * parameters, only the running statistics of batch norm change.
+   *
+   * @param position differs for all batches of a run, and seeds the dropout
+   * @return the mean loss
+   */
+  public double addGradient(Batch batch, long position, FloatArray sum) {
+    return lossOf(computation.addGradient(batch, settings(position, 1, 1), sum));
+  }
+
+  /** Takes one large step with the gradient of so many items. It counts no iteration. */
+  public void applyGradient(FloatArray sum, int items) {
+    double batches = Math.max(1, (double) items / hyperparameters.batchSize());
+    computation.applyGradient(sum, items, settings(iteration(), 1 / batches, 1));
+  }
+
+  private Computation.StepSettings settings(long position, double shardsPerBatch, double weight) {
+    long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), position));
+    return new Computation.StepSettings(learningRate, classWeights, seed, shardsPerBatch, weight);
+  }
+
+  private double lossOf(Computation.StepResult result) {
     if (result.score() != null) {
       trainingScore = result.score();
     }

@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.network.NetworkDescription;
 import io.trainyard.engine.probe.LayerProbe;
@@ -121,6 +122,30 @@ final class SimdComputation implements Computation {
     return loss.result();
   }
 
+  @Override
+  public StepResult addGradient(Batch batch, StepSettings settings, FloatArray sum) {
+    BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
+    FloatBuffer own = trainingBuffers().gradient();
+    int items = batch.items();
+    layers()
+        .gradient(
+            batch.features(),
+            items,
+            items,
+            settings.seed(),
+            STATISTICS_ITERATION,
+            loss::backward,
+            own);
+    sum.add(ParameterStore.of(Objects.requireNonNull(network.gradients())), 1);
+    return loss.result();
+  }
+
+  @Override
+  public void applyGradient(FloatArray sum, int items, StepSettings settings) {
+    FloatBuffer state = trainingBuffers().optimizerState();
+    layers().apply(sum.buffer(), items, nextStep(settings), state);
+  }
+
   /** A lack of heap would end the process, so it is ruled out first. */
   @Override
   public void measure(Batch items, float @Nullable [] classWeights, LayerProbe probe) {
@@ -136,7 +161,7 @@ final class SimdComputation implements Computation {
       }
     }
     BatchLoss loss = new BatchLoss(target, items, classWeights);
-    observed.gradient(items.features(), items.items(), atOnce, loss::backward, sum);
+    observed.gradient(items.features(), items.items(), atOnce, 0, 0, loss::backward, sum);
     probe.addGradient(sum, items.items());
   }
 

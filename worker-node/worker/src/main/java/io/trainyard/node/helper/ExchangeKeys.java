@@ -9,7 +9,7 @@ public record ExchangeKeys(String runId, int attempt) {
    * The version of the protocol. Increase it when the messages or the arithmetic of a shard change,
    * so that workers of different versions never meet.
    */
-  private static final int FORMAT = 12;
+  private static final int FORMAT = 13;
 
   private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
 

@@ -113,6 +113,7 @@ public sealed interface HelperMessage {
    * @param reset whether the delta is relative to zero instead of the previous message
    * @param classWeights the weights of the loss, if this is a reset and the run has any
    * @param bits those of the result's delta
+   * @param gradients whether the result is the gradient of the task, without any step
    */
   @SuppressWarnings("ArrayRecordComponent")
   record TrainTasks(
@@ -121,12 +122,13 @@ public sealed interface HelperMessage {
       float @Nullable [] classWeights,
       List<LocalTask> tasks,
       HoldParts hold,
-      int bits)
+      int bits,
+      boolean gradients)
       implements HelperMessage {}
 
   /**
    * A helper has trained its oldest task. The payload is the {@code QuantizedDelta} by which its
-   * parameters differ from its copy of the shared ones.
+   * parameters differ from its copy of the shared ones, or its gradient.
    *
    * @param sequence that of the last {@link TrainTasks} that it has received
    * @param megabits the speed of its link, if it is known

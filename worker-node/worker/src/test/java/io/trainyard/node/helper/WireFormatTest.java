@@ -80,10 +80,11 @@ class WireFormatTest {
                 "{'type':'learned','worker':'w','round':7,'share':1,'metrics':"
                     + METRICS_JSON
                     + "}",
-                new HelperMessage.TrainTasks(7, true, new float[] {2}, List.of(task), hold, 4),
+                new HelperMessage.TrainTasks(
+                    7, true, new float[] {2}, List.of(task), hold, 4, false),
                 "{'type':'tasks','sequence':7,'reset':true,'classWeights':[2.0],'tasks':[{'spans':[{'part':3,'from':60,'count':8}],'position':90,'learningRates':[0.5]}],'hold':"
                     + holdJson
-                    + ",'bits':4}",
+                    + ",'bits':4,'gradients':false}",
                 new HelperMessage.TaskResult(
                     "w", 7, METRICS, new Pace.Report(8, 30, 2), holding, 1.5),
                 "{'type':'result','worker':'w','sequence':7,'metrics':"

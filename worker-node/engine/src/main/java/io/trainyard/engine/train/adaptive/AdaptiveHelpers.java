@@ -8,15 +8,19 @@ import java.util.List;
 
 /**
  * The helpers of a run without {@code --workers}, as its owner sees them. They come, go and fail at
- * any time, and no method waits for them. Only the training thread calls these methods.
+ * any time, and only a large step waits for them, briefly. Only the training thread calls these
+ * methods.
  */
 public interface AdaptiveHelpers {
   /**
    * Merges the results that have arrived, and hands out new tasks.
    *
-   * @return the number of helpers that have a task
+   * @return the number of helpers that take part
    */
   int serve(ParameterServer server);
+
+  /** Whether the workers compute the gradients of large steps, instead of local steps. */
+  boolean takeLargeSteps();
 
   /** Returns the size of the owner's next task. */
   Pace.TaskSize ownTaskSize();
@@ -48,7 +52,8 @@ public interface AdaptiveHelpers {
   /**
    * A task of the owner, against which the helpers' results are checked.
    *
-   * @param deltaNorm the Euclidean distance by which it has moved the parameters
+   * @param deltaNorm the Euclidean distance by which it has moved the parameters, or the norm of
+   *     its mean gradient
    */
   record OwnResult(Pace.Report report, double meanLoss, double deltaNorm) {}
 }

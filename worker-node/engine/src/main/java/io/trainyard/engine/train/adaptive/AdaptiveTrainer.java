@@ -25,9 +25,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner's part in asynchronous local SGD: it trains tasks as any helper does, and serves the
- * helpers between its steps. After each round, its network holds the shared parameters, so
- * validation, checkpoints and steering work as on one computer. Not thread-safe.
+ * The owner's part in a run with adaptive helpers: it trains tasks or computes gradients as they
+ * do, and serves them between its batches. After each round, its network holds the shared
+ * parameters, so validation, checkpoints and steering work as on one computer. Not thread-safe.
  */
 public final class AdaptiveTrainer implements AutoCloseable {
   /** One task in so many has whole batches, whose time shows how fast the owner would be alone. */
@@ -69,7 +69,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
     this.timer = timer;
     this.ticker = ticker;
     this.batchSize = (int) Math.min(job.hyperparameters().batchSize(), job.training().items());
-    this.server = new ParameterServer(network, this::rateAfterItems);
+    this.server = new ParameterServer(network, this::rateAfterItems, batchTrainer::watch);
   }
 
   private double rateAfterItems(double items, double factor) {
@@ -127,7 +127,8 @@ public final class AdaptiveTrainer implements AutoCloseable {
     if (server.trained().items() >= maxBatches * batchSize) {
       takeBatches(batches, maxBatches);
     }
-    while (batches.isEmpty() && trainTask(stopped)) {
+    while (batches.isEmpty()
+        && (helpers.takeLargeSteps() ? addGradient(stopped) : trainTask(stopped))) {
       takeBatches(batches, maxBatches);
     }
     network.setLearningRate(rate);
@@ -172,6 +173,33 @@ public final class AdaptiveTrainer implements AutoCloseable {
     return metrics.isPresent();
   }
 
+  /** Adds one batch to the gradient of the large step, and then serves the helpers. */
+  private boolean addGradient(BooleanSupplier stopped) throws IOException {
+    if (stopped.getAsBoolean()
+        || (batchTrainer.measuresNextStep()
+            && !batchTrainer.ensureMeasuredItems(tracker.epochsDone() + 1, 0, stopped))) {
+      return false;
+    }
+    FloatArray start = startTask();
+    Pace.TaskSize size = helpers.ownTaskSize();
+    LocalTask task = server.newTask(helpers.ownItems(size.items()), size, 0);
+    FloatArray gradient = server.gradient().scratch();
+    double busyBefore = batchTrainer.busySeconds();
+    ShardMetrics metrics = taskTrainer().addGradients(task, gradient, () -> false).orElseThrow();
+    var report = new Pace.Report(size.items(), nanosSince(busyBefore), servingNanos);
+    servingNanos = 0;
+    helpers.wholeBatchTrained(report.busyNanos() * batchSize / size.items(), /* shared= */ true);
+    var _ =
+        helpers.ownTaskDone(
+            new AdaptiveHelpers.OwnResult(
+                report, metrics.meanLoss(), gradient.norm() / size.items()));
+    server.gradient().add(gradient, size.items(), metrics);
+    // Only the owner's batches move the running statistics of batch norm.
+    server.mergeOwn(start, 1);
+    serve();
+    return true;
+  }
+
   private FloatArray startTask() {
     network.restoreParameters(server.parameters());
     if (taskStart == null) {
@@ -185,7 +213,8 @@ public final class AdaptiveTrainer implements AutoCloseable {
     double norm = start.distanceTo(network.liveState().parameters());
     double weight =
         helpers.ownTaskDone(new AdaptiveHelpers.OwnResult(report, metrics.meanLoss(), norm));
-    server.mergeOwn(start, weight, report.items(), metrics);
+    server.mergeOwn(start, weight);
+    server.trained().add(report.items(), metrics);
   }
 
   private TaskTrainer taskTrainer() throws IOException {

@@ -87,6 +87,20 @@ public final class Pace {
         count * steps * stepItems);
   }
 
+  /** Returns a worker's part of a large step that so many share, in equal times. */
+  public TaskSize shareOfLargeStep(String name, int count) {
+    Worker worker = workers.computeIfAbsent(name, id -> newWorker());
+    long measured = workers.values().stream().filter(each -> each.items > 0).count();
+    double speed = worker.items == 0 ? FIRST_SPEED : worker.speed() * measured / sum(Worker::speed);
+    return gradientTask((int) (speed * rules.largeStepItems() / count));
+  }
+
+  /** A task of gradients has no learning rates, and its steps are only batches. */
+  public TaskSize gradientTask(int wantedItems) {
+    int items = Math.max(rules.minStepItems(), wantedItems);
+    return new TaskSize(items, Math.ceilDiv(items, rules.batchSize()), 1, items);
+  }
+
   private Worker newWorker() {
     Worker worker = new Worker();
     worker.mergedAtLastReport = mergedItems;

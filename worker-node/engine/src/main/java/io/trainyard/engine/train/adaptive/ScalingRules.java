@@ -6,6 +6,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.merging.LargeSteps;
 
 /**
  * How the steps of a run follow its number of workers. That number is fractional: a worker counts
@@ -89,6 +90,10 @@ public record ScalingRules(
   double stepItems(double workers) {
     double items = steps.itemsFactor * batchSize / Math.pow(workers, steps.itemsPower);
     return Math.max(minStepItems, Math.min(batchSize, items));
+  }
+
+  public int largeStepItems() {
+    return LargeSteps.items(runItems, batchSize);
   }
 
   double rateFactor(double workers) {

@@ -7,6 +7,7 @@ import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.augmentation.PictureAugmenter;
 import io.trainyard.data.item.parts.ItemParts;
 import io.trainyard.data.item.parts.PartOrder;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,24 @@ public final class TaskTrainer {
    * @return empty if stopped
    */
   public Optional<ShardMetrics> train(LocalTask task, BooleanSupplier stopped) throws IOException {
+    return forEachBatch(
+        task,
+        stopped,
+        step -> {
+          network.setLearningRate(task.learningRates().get(step));
+          return network.trainStep(batch, (double) batch.capacity() / batch.items());
+        });
+  }
+
+  /** Like {@link #train}, but adds the gradients of the steps to the sum instead of taking them. */
+  public Optional<ShardMetrics> addGradients(
+      LocalTask task, FloatArray sum, BooleanSupplier stopped) throws IOException {
+    return forEachBatch(
+        task, stopped, step -> network.addGradient(batch, task.position() + step, sum));
+  }
+
+  private Optional<ShardMetrics> forEachBatch(
+      LocalTask task, BooleanSupplier stopped, IntToDoubleFunction lossOfStep) throws IOException {
     ShardMetrics metrics = ShardMetrics.ofLosses(new double[task.steps()]);
     if (augmenter != null) {
       augmenter.moveTo(order.passOf(task.spans()), task.position());
@@ -56,10 +76,8 @@ public final class TaskTrainer {
         }
         batch.setLimit(LocalTask.itemsOfStep(task.items(), task.steps(), step));
         timer.time(TrainingPhase.LOAD, () -> items.next(batch));
-        network.setLearningRate(task.learningRates().get(step));
-        double shardsPerBatch = (double) batch.capacity() / batch.items();
-        double loss =
-            timer.time(TrainingPhase.TRAIN, () -> network.trainStep(batch, shardsPerBatch));
+        int number = step;
+        double loss = timer.time(TrainingPhase.TRAIN, () -> lossOfStep.applyAsDouble(number));
         metrics = metrics.with(step, loss, network.trainingScore());
       }
     }

@@ -24,16 +24,26 @@ import org.jspecify.annotations.Nullable;
 public final class ParameterServer {
   private final Network network;
   private final DoubleBinaryOperator rateAfterItems;
+  private final StepWatcher watcher;
   private final BatchAssembler trained = new BatchAssembler();
   private @Nullable FloatArray parameters;
+  private @Nullable GradientSum gradient;
   private long assignedItems;
+
+  /** Runs a large step, and may measure the layers around it. */
+  @FunctionalInterface
+  public interface StepWatcher {
+    void watch(Runnable step);
+  }
 
   /**
    * @param rateAfterItems computes the learning rate from the number of items since the last
    *     reported batch and a {@link Pace.TaskSize#rateFactor}
    */
-  public ParameterServer(Network network, DoubleBinaryOperator rateAfterItems) {
+  public ParameterServer(
+      Network network, DoubleBinaryOperator rateAfterItems, StepWatcher watcher) {
     this.network = network;
+    this.watcher = watcher;
     this.rateAfterItems = rateAfterItems;
   }
 
@@ -80,11 +90,8 @@ public final class ParameterServer {
     trained.add(items, metrics);
   }
 
-  /**
-   * Does the same for the owner, whose change is the difference between its network and {@code
-   * start}.
-   */
-  public void mergeOwn(FloatArray start, double weight, int items, ShardMetrics metrics) {
+  /** Adds the owner's change, which is the difference between its network and {@code start}. */
+  public void mergeOwn(FloatArray start, double weight) {
     FloatArray shared = parameters();
     FloatArray own = network.liveState().parameters();
     float[] before = new float[BLOCK];
@@ -101,7 +108,23 @@ public final class ParameterServer {
       }
       shared.put(offset, sum, count);
     }
-    trained.add(items, metrics);
+  }
+
+  public GradientSum gradient() {
+    if (gradient == null) {
+      gradient = new GradientSum(parameters().length());
+    }
+    return gradient;
+  }
+
+  /** Takes a large step with the {@link #gradient}. */
+  public void step() {
+    int items = gradient().items();
+    double factor = LargeSteps.rateFactor((double) items / network.hyperparameters().batchSize());
+    double rate = network.learningRate();
+    network.setLearningRate(rateAfterItems.applyAsDouble(trained.items() + items / 2.0, factor));
+    gradient().apply(network, parameters(), watcher, trained);
+    network.setLearningRate(rate);
   }
 
   public BatchAssembler trained() {
@@ -117,6 +140,10 @@ public final class ParameterServer {
     if (parameters != null) {
       parameters.release();
       parameters = null;
+    }
+    if (gradient != null) {
+      gradient.release();
+      gradient = null;
     }
     trained.clear();
   }

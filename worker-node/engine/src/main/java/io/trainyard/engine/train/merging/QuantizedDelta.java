@@ -5,6 +5,7 @@ import static io.trainyard.engine.archive.FloatArray.BLOCK;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The difference between two parameter vectors, quantized to 2, 4 or 8 bits per parameter.
@@ -19,13 +20,24 @@ public record QuantizedDelta(byte[] bytes) {
 
   /** Quantizes {@code to - from}. If a difference is not finite, neither is the {@link #norm}. */
   public static QuantizedDelta between(FloatArray from, FloatArray to, int bits) {
-    QuantizedDelta delta = new QuantizedDelta(new byte[bytesFor(from.length(), bits)]);
+    return quantize(from, to, bits);
+  }
+
+  /** Quantizes the values themselves, such as a gradient. */
+  public static QuantizedDelta of(FloatArray values, int bits) {
+    return quantize(null, values, bits);
+  }
+
+  private static QuantizedDelta quantize(@Nullable FloatArray from, FloatArray to, int bits) {
+    QuantizedDelta delta = new QuantizedDelta(new byte[bytesFor(to.length(), bits)]);
     delta.bytes[0] = (byte) bits;
     float[] before = new float[BLOCK];
     float[] difference = new float[BLOCK];
-    for (int offset = 0; offset < from.length(); offset += BLOCK) {
-      int count = Math.min(BLOCK, from.length() - offset);
-      from.get(offset, before, count);
+    for (int offset = 0; offset < to.length(); offset += BLOCK) {
+      int count = Math.min(BLOCK, to.length() - offset);
+      if (from != null) {
+        from.get(offset, before, count);
+      }
       to.get(offset, difference, count);
       for (int i = 0; i < count; i++) {
         difference[i] -= before[i];

@@ -17,7 +17,6 @@ import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.merging.AveragedState;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -130,21 +129,26 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   }
 
   private double trainStep(Batch shard, double shardsPerBatch) throws IOException {
+    double[] loss = new double[1];
     return timer.time(
         TrainingPhase.TRAIN,
-        () ->
-            measuresNextStep
-                ? measuredStep(shard, shardsPerBatch)
-                : network.trainStep(shard, shardsPerBatch));
+        () -> {
+          watch(() -> loss[0] = network.trainStep(shard, shardsPerBatch));
+          return loss[0];
+        });
   }
 
-  private double measuredStep(Batch shard, double shardsPerBatch) {
-    Optional<LayerProbe> probe =
-        measure(() -> network.measure(Objects.requireNonNull(measuredItems)));
-    double loss = network.trainStep(shard, shardsPerBatch);
+  /** Takes a step, and measures the layers if that is due and its items are loaded. */
+  public void watch(Runnable step) {
+    Batch items = measuredItems;
+    if (!measuresNextStep || items == null) {
+      step.run();
+      return;
+    }
+    Optional<LayerProbe> probe = measure(() -> network.measure(items));
+    step.run();
     statistics = probe.flatMap(started -> measure(() -> network.finish(started)));
     measuresNextStep = false;
-    return loss;
   }
 
   /** Statistics must never cost the training. ND4J throws an error if native memory is lacking. */
@@ -163,7 +167,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
    * Reads ahead in the open stream, which a second one would double in memory. Returns false if
    * stopped.
    */
-  private boolean ensureMeasuredItems(int wantedEpoch, long nextItem, BooleanSupplier stopped)
+  public boolean ensureMeasuredItems(int wantedEpoch, long nextItem, BooleanSupplier stopped)
       throws IOException {
     if (measuredItems == null) {
       int count =

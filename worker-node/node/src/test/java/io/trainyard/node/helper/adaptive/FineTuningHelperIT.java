@@ -77,7 +77,7 @@ class FineTuningHelperIT {
       LocalTask task = new LocalTask(List.of(new PartSpan(0, 0, ITEMS)), 0, List.of(0.01, 0.01));
       var hold = new HelperMessage.HoldParts(ITEMS, List.of(0));
       helper.accept(
-          new HelperMessage.TrainTasks(1, true, null, List.of(task), hold, 4),
+          new HelperMessage.TrainTasks(1, true, null, List.of(task), hold, 4, false),
           QuantizedDelta.between(FloatArray.zeros(shared.length()), shared, 8));
       assertThat(helper.canTrain()).isTrue();
 

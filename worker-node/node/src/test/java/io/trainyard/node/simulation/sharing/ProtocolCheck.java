@@ -8,13 +8,16 @@ import io.trainyard.engine.train.merging.ParameterServer;
 import io.trainyard.engine.train.merging.QuantizedDelta;
 import io.trainyard.node.helper.HelperMessage;
 import io.trainyard.node.helper.MessageEnvelope;
+import io.trainyard.simd.optimizer.OptimizerStep;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class ProtocolCheck {
   /** For each guest, the replica after each message. */
   private final Map<String, Map<Long, FloatArray>> replicas = new HashMap<>();
+
+  /** The guests that have been asked for gradients. */
+  final Set<String> gradients = new HashSet<>();
 
   private final IdentityHashMap<byte[], Boolean> resultWasReceived = new IdentityHashMap<>();
   private @Nullable ParameterServer server;
@@ -37,6 +43,9 @@ final class ProtocolCheck {
 
   void sentTo(Guest guest, MessageEnvelope envelope) {
     if (envelope.message() instanceof HelperMessage.TrainTasks tasks) {
+      if (tasks.gradients()) {
+        gradients.add(guest.name);
+      }
       FloatArray shared = Objects.requireNonNull(server).parameters();
       Map<Long, FloatArray> known = replicas.computeIfAbsent(guest.name, name -> new HashMap<>());
       FloatArray before =
@@ -54,7 +63,17 @@ final class ProtocolCheck {
     if (envelope.message() instanceof HelperMessage.TaskResult result) {
       FloatArray replica = replicas.getOrDefault(guest.name, Map.of()).get(result.sequence());
       FloatArray own = Objects.requireNonNull(guest.network).liveState().parameters();
-      requireDelta(envelope, Objects.requireNonNull(replica), own, guest.name + "'s replica");
+      if (gradients.contains(guest.name)) {
+        // Its running statistics have moved.
+        for (OptimizerStep.Group trained : guest.network.parameterGroups()) {
+          assertThat(own.slice(trained.first(), trained.size()).toArray())
+              .as("the gradient is taken at the replica")
+              .isEqualTo(
+                  Objects.requireNonNull(replica).slice(trained.first(), trained.size()).toArray());
+        }
+      } else {
+        requireDelta(envelope, Objects.requireNonNull(replica), own, guest.name + "'s replica");
+      }
     }
   }
 
@@ -105,7 +124,7 @@ final class ProtocolCheck {
     // Asking for the parameters of an idle server would start the sharing.
     FloatArray before = training > 0 ? served.parameters().copy() : null;
     training = helpers.serve(served);
-    if (before != null && newResults == 0) {
+    if (before != null && newResults == 0 && !helpers.takeLargeSteps()) {
       assertThat(served.parameters().equals(before)).as("unchanged without a new result").isTrue();
       ignoredResults += repeatedResults;
     }

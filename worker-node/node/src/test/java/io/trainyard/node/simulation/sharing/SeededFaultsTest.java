@@ -52,7 +52,11 @@ class SeededFaultsTest {
     run.streams = random.nextInt(4) == 0;
     run.redis.random = random;
     run.redis.faultShare = 0.1 * random.nextDouble();
-    for (Guest guest : run.addGuests(1 + random.nextInt(4))) {
+    boolean largeSteps = seed % 3 == 2;
+    if (largeSteps) {
+      run.useMuon(4);
+    }
+    for (Guest guest : run.addGuests((largeSteps ? 4 : 1) + random.nextInt(4))) {
       guest.slowness = Math.exp(random.nextDouble() * 2 - 1);
       guest.delay = Duration.ofMillis(random.nextInt(200));
       guest.capacity = random.nextBoolean() ? 1_000 : 2 + random.nextInt(3);

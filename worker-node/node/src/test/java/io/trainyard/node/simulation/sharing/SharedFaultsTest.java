@@ -130,7 +130,7 @@ class SharedFaultsTest {
     assertThat(run.workOf(guest).released()).isEqualTo("UNRELIABLE");
   }
 
-  private static MessageEnvelope damaged(MessageEnvelope envelope, String fault) {
+  static MessageEnvelope damaged(MessageEnvelope envelope, String fault) {
     if (!(envelope.message() instanceof HelperMessage.TaskResult result)) {
       return envelope;
     }
@@ -138,7 +138,7 @@ class SharedFaultsTest {
     // The scale of the first group follows the first byte.
     switch (fault) {
       case "NaN" -> ByteBuffer.wrap(delta).putFloat(1, Float.NaN);
-      case "huge" -> ByteBuffer.wrap(delta).putFloat(1, 100);
+      case "huge" -> ByteBuffer.wrap(delta).putFloat(1, 10_000);
       case "loss" -> Arrays.fill(result.metrics().losses(), 50);
       default -> delta = Arrays.copyOf(delta, 36);
     }

@@ -10,6 +10,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.EpochReport;
@@ -84,6 +85,7 @@ final class SharedRun {
   /** The time from the first attempt's start to the end of the last epoch's training. */
   double seconds;
 
+  private ModelType model = ModelType.MLP;
   private int attempt;
   private @Nullable HelperPredictions predictions;
   private @Nullable TrainingSnapshot checkpoint;
@@ -111,12 +113,22 @@ final class SharedRun {
     time.after(Duration.ofNanos(Math.round(second * 1e9) - time.now()), event);
   }
 
+  /** Makes the items tiny pictures, which a convolution learns with Muon. */
+  void useMuon(int epochs) {
+    model = ModelType.CNN;
+    settings =
+        settings(
+            epochs,
+            Map.of("layers", "conv 8, batchnorm, relu", "optimizer", "muon", "schedule", "linear"));
+  }
+
   NetworkLayout layout() {
-    return NetworkLayout.of(ModelType.MLP, Examples.SHAPE, Examples.CLASSES, settings);
+    ItemShape shape = model == ModelType.CNN ? ItemShape.of(2, 2, 3) : Examples.SHAPE;
+    return NetworkLayout.of(model, shape, Examples.CLASSES, settings);
   }
 
   Optional<RunToHelp> toHelp() {
-    TrainingSpec spec = TrainingSpec.of(ModelType.MLP, "data", settings, null, List.of(), null);
+    TrainingSpec spec = TrainingSpec.of(model, "data", settings, null, List.of(), null);
     return Optional.of(new RunToHelp("run", attempt, spec, "data")).filter(any -> outcome == null);
   }
 

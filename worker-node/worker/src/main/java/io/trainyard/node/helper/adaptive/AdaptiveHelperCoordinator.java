@@ -1,6 +1,7 @@
 package io.trainyard.node.helper.adaptive;
 
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.parts.PartSpan;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.KnownPredictions;
@@ -9,6 +10,7 @@ import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
 import io.trainyard.engine.train.adaptive.LocalTask;
 import io.trainyard.engine.train.adaptive.Pace;
 import io.trainyard.engine.train.adaptive.ScalingRules;
+import io.trainyard.engine.train.merging.LargeSteps;
 import io.trainyard.engine.train.merging.ParameterServer;
 import io.trainyard.engine.train.merging.QuantizedDelta;
 import io.trainyard.node.helper.ExchangeKeys;
@@ -28,8 +30,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The owner's side of training without {@code --workers}. It merges each result as it arrives, and
- * answers with the new parameters and a further task. A lost task is never repeated: the run simply
- * goes on until it has counted all its items. Only the training thread uses it.
+ * answers with the new parameters and a further task. Once enough computers help with a run that
+ * suits {@link LargeSteps}, it sums their gradients instead, and answers all after the step. A lost
+ * task is never repeated: the run simply goes on until it has counted all its items. Only the
+ * training thread uses it.
  */
 public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoCloseable {
   /** From this number of helpers on, messages have 2 bits for each parameter instead of 4. */
@@ -38,7 +42,13 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   /** The owner must get to its own steps, even if messages arrive as fast as it answers them. */
   private static final int MAX_MESSAGES_AT_ONCE = 32;
 
+  /**
+   * The owner looks for results after each batch, so near the end of a step its batches are small.
+   */
+  private static final int PIECES_OF_BATCH = 4;
+
   private final TrainingJob job;
+  private final ScalingRules rules;
   private final HelpersConnection connection;
   private final AdaptiveHelperRoster roster;
   private final HelperPredictions predictions;
@@ -52,6 +62,12 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   /** This examines the data, so it is created only for a run that gets a helper. */
   private @Nullable PartAssignment parts;
 
+  /** The large step for which the workers compute; null while they take local steps. */
+  private @Nullable StepDeadline step;
+
+  /** How many items the owner is still expected to add to it. */
+  private int ownItemsLeft;
+
   /**
    * @param listener receives the throughput of each worker, about once a second
    */
@@ -64,7 +80,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       WorkLedger ledger,
       Consumer<RunWorkers> listener,
       LongSupplier nanoTime) {
-    ScalingRules rules = ScalingRules.of(job);
+    this.rules = ScalingRules.of(job);
     this.job = job;
     this.connection = new HelpersConnection(exchange, keys, nanoTime);
     this.roster = new AdaptiveHelperRoster(connection, maxWorkers - 1, ledger, this::forget);
@@ -81,20 +97,64 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   @Override
   public int serve(ParameterServer server) {
     for (int read = 0; read < MAX_MESSAGES_AT_ONCE; read++) {
-      Optional<MessageEnvelope> envelope = connection.receive(Duration.ZERO);
+      Optional<MessageEnvelope> envelope =
+          connection.receive(step == null ? Duration.ZERO : step.timeToWait(nanoTime.getAsLong()));
       if (envelope.isEmpty()) {
         roster.removeSilent(nanoTime.getAsLong());
         break;
       }
       handle(envelope.get(), server);
     }
-    roster.all().stream()
-        .filter(helper -> helper.openTasks() == 0)
-        .forEach(helper -> start(helper, server));
+    if (step == null && suitsLargeSteps()) {
+      changeToLargeSteps();
+    }
+    if (step == null || endLargeStep(step, server)) {
+      roster.all().stream()
+          .filter(helper -> helper.openTasks() == 0)
+          .forEach(helper -> start(helper, server));
+    }
     long now = nanoTime.getAsLong();
     monitor.oneTooMany(roster.all(), now).ifPresent(worker -> releaseUseless(worker, now));
     monitor.reportIfDue(roster.all(), now);
-    return roster.training().size();
+    return step == null
+        ? roster.training().size()
+        : (int) roster.all().stream().filter(RecruitedHelper::hasReplica).count();
+  }
+
+  /** Whole batches of a streamed dataset are all that the owner could train on. */
+  private boolean suitsLargeSteps() {
+    return 1 + roster.all().size() >= LargeSteps.MIN_COMPUTERS
+        && job.training() instanceof ItemSelector
+        && LargeSteps.suit(job.layout(), job.hyperparameters());
+  }
+
+  /** The attempt never changes back, because each change sends the whole network to all. */
+  private void changeToLargeSteps() {
+    roster.all().forEach(RecruitedHelper::reset);
+    check.expectGradients();
+    monitor.expectWaiting();
+    step = new StepDeadline(nanoTime.getAsLong());
+  }
+
+  /** Takes the step if it is complete. Returns whether a new one begins. */
+  private boolean endLargeStep(StepDeadline current, ParameterServer server) {
+    if (server.isInUse()) {
+      int items = server.gradient().items();
+      boolean over = current.isOver(nanoTime.getAsLong()) && items >= rules.batchSize();
+      // If most helpers are lost, the owner has filled the step by itself.
+      if (!over && items < 3 * rules.largeStepItems() / 2) {
+        return false;
+      }
+      server.step();
+    }
+    step = new StepDeadline(nanoTime.getAsLong());
+    ownItemsLeft = pace.shareOfLargeStep(ledger.owner(), 1 + roster.all().size()).items();
+    return true;
+  }
+
+  @Override
+  public boolean takeLargeSteps() {
+    return step != null;
   }
 
   private void handle(MessageEnvelope envelope, ParameterServer server) {
@@ -128,12 +188,18 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       roster.release(worker, rejection.get(), now);
       return;
     }
-    server.merge(delta, pace.record(worker, result.report()), task.items(), result.metrics());
-    gains.addResult(worker, task.items());
+    double weight = pace.record(worker, result.report());
+    boolean counts = step == null || step.arrived(worker, now);
+    if (step == null) {
+      server.merge(delta, weight, task.items(), result.metrics());
+    } else if (counts) {
+      server.gradient().add(delta, task.items(), result.metrics());
+    }
+    gains.addResult(worker, counts ? task.items() : 0);
     helper.megabits().ifPresent(megabits -> ledger.setBandwidth(worker, megabits));
     if (gains.isUseless(worker) && !monitor.isFetching(worker)) {
       releaseUseless(worker, now);
-    } else {
+    } else if (step == null) {
       send(helper, nextTasks(helper, server), server);
     }
   }
@@ -160,7 +226,11 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       gains.remove(helper.worker());
     }
     int bits = roster.all().size() >= HELPERS_FOR_FEW_BITS || pace.isStretched() ? 2 : 4;
-    connection.send(helper.worker(), helper.assign(tasks, partsToHold(helper), server, bits));
+    if (step != null) {
+      step.expect(helper.worker(), tasks.getFirst().items());
+    }
+    connection.send(
+        helper.worker(), helper.assign(tasks, partsToHold(helper), server, bits, step != null));
     helper.sent(nanoTime.getAsLong());
   }
 
@@ -173,8 +243,12 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
 
   private List<LocalTask> nextTasks(RecruitedHelper helper, ParameterServer server) {
     List<LocalTask> tasks = new ArrayList<>();
-    for (int open = helper.openTasks(); open < RecruitedHelper.OPEN_TASKS; open++) {
-      Pace.TaskSize size = pace.sizeFor(helper.worker());
+    int wanted = step == null ? RecruitedHelper.OPEN_TASKS : 1;
+    for (int open = helper.openTasks(); open < wanted; open++) {
+      Pace.TaskSize size =
+          step == null
+              ? pace.sizeFor(helper.worker())
+              : pace.shareOfLargeStep(helper.worker(), 1 + roster.all().size());
       List<PartSpan> spans =
           parts().schedule().take(helper.worker(), helper.holding(), size.items());
       if (!spans.isEmpty()) {
@@ -200,6 +274,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   }
 
   private void forget(String worker) {
+    Optional.ofNullable(step).ifPresent(current -> current.forget(worker));
     pace.remove(worker);
     gains.remove(worker);
     parts().remove(worker);
@@ -208,7 +283,12 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
 
   @Override
   public Pace.TaskSize ownTaskSize() {
-    return pace.sizeFor(ledger.owner());
+    if (step == null) {
+      return pace.sizeFor(ledger.owner());
+    }
+    int items = Math.clamp(ownItemsLeft, rules.batchSize() / PIECES_OF_BATCH, rules.batchSize());
+    ownItemsLeft -= items;
+    return pace.gradientTask(items);
   }
 
   @Override

@@ -122,7 +122,7 @@ final class AdaptiveHelperRoster {
   void remove(String worker) {
     RecruitedHelper removed = helpers.remove(worker);
     if (removed != null) {
-      removed.freeReplica();
+      removed.reset();
       onRemoval.accept(worker);
     }
   }

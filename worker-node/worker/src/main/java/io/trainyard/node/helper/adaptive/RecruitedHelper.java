@@ -83,7 +83,11 @@ final class RecruitedHelper {
    * quantization error of one message is part of the next (error feedback).
    */
   MessageEnvelope assign(
-      List<LocalTask> tasks, HelperMessage.HoldParts hold, ParameterServer server, int bits) {
+      List<LocalTask> tasks,
+      HelperMessage.HoldParts hold,
+      ParameterServer server,
+      int bits,
+      boolean gradients) {
     FloatArray shared = server.parameters();
     boolean reset = replica == null;
     if (replica == null) {
@@ -95,7 +99,7 @@ final class RecruitedHelper {
     open.addAll(tasks);
     float[] classWeights = reset ? server.classWeights().orElse(null) : null;
     return new MessageEnvelope(
-        new HelperMessage.TrainTasks(++sequence, reset, classWeights, tasks, hold, bits),
+        new HelperMessage.TrainTasks(++sequence, reset, classWeights, tasks, hold, bits, gradients),
         delta.bytes());
   }
 
@@ -131,9 +135,12 @@ final class RecruitedHelper {
     return now - heardAt;
   }
 
-  void freeReplica() {
+  /** Forgets the tasks and frees the replica, so the next message resets the helper. */
+  void reset() {
+    open.clear();
     if (replica != null) {
       replica.release();
+      replica = null;
     }
   }
 }

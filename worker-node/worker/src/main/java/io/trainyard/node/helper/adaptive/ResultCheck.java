@@ -33,6 +33,8 @@ final class ResultCheck {
   /** Stands for the owner's loss until its first task ends, which a helper may outrun. */
   private final double baselineLoss;
 
+  private boolean gradients;
+
   ResultCheck(double baselineLoss) {
     this.baselineLoss = baselineLoss;
   }
@@ -44,6 +46,12 @@ final class ResultCheck {
     }
   }
 
+  /** From now on, results are gradients, and are compared by their mean over the items. */
+  void expectGradients() {
+    gradients = true;
+    own.clear();
+  }
+
   /** Returns why a result must not be merged into the shared parameters, or empty if it may be. */
   Optional<HelperReleaseReason> rejectionReason(
       LocalTask task, ShardMetrics metrics, QuantizedDelta delta, FloatArray shared) {
@@ -52,7 +60,7 @@ final class ResultCheck {
         || metrics.scores().length != task.steps()) {
       return Optional.of(HelperReleaseReason.INCOMPLETE);
     }
-    double norm = delta.norm();
+    double norm = delta.norm() / (gradients ? task.items() : 1);
     if (!Double.isFinite(norm) || !Double.isFinite(metrics.meanLoss())) {
       return Optional.of(HelperReleaseReason.NOT_FINITE);
     }

@@ -28,6 +28,8 @@ final class SharingMonitor {
   /** If they lose this much, fewer of them are as fast, and give a better model. */
   private static final double CROWDED_LOSS = 0.45;
 
+  private static final double CROWDED_LOSS_OF_LARGE_STEPS = 0.7;
+
   private static final long CROWDED_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final Pace pace;
@@ -37,6 +39,7 @@ final class SharingMonitor {
   private long reportedAt;
   private boolean reportedHelpers;
   private long uncrowdedAt;
+  private boolean waitingIsUsual;
 
   SharingMonitor(Pace pace, WorkLedger ledger, Consumer<RunWorkers> listener, long now) {
     this.pace = pace;
@@ -44,6 +47,11 @@ final class SharingMonitor {
     this.listener = listener;
     this.reportedAt = now - REPORT_INTERVAL_NANOS;
     this.uncrowdedAt = now;
+  }
+
+  /** In large steps, helpers always wait for the link, and fewer are faster only on a slow one. */
+  void expectWaiting() {
+    waitingIsUsual = true;
   }
 
   void setFetching(String worker, boolean isFetching) {
@@ -56,7 +64,7 @@ final class SharingMonitor {
 
   /** Returns whether the link could carry more without delaying the training. */
   boolean isLinkFree() {
-    return fetching.isEmpty() && !pace.isAtLongestRounds();
+    return fetching.isEmpty() && (waitingIsUsual || !pace.isAtLongestRounds());
   }
 
   void reportIfDue(List<RecruitedHelper> all, long now) {
@@ -96,7 +104,8 @@ final class SharingMonitor {
   /** Returns the helper that waits most, if all have long waited much of their time. */
   Optional<String> oneTooMany(List<RecruitedHelper> all, long now) {
     List<String> measured = measured(all);
-    if (measured.size() < 2 || !fetching.isEmpty() || meanLoss(measured) < CROWDED_LOSS) {
+    double crowded = waitingIsUsual ? CROWDED_LOSS_OF_LARGE_STEPS : CROWDED_LOSS;
+    if (measured.size() < 2 || !fetching.isEmpty() || meanLoss(measured) < crowded) {
       uncrowdedAt = now;
     } else if (now - uncrowdedAt > CROWDED_NANOS) {
       uncrowdedAt = now;

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The helper's side of training without {@code --workers}. After a task it reports how its
  * parameters differ from the shared ones, and takes half of that back. It trains on while the
- * answer travels, which brings the changes of all workers. Only the training thread uses it.
+ * answer travels, which brings the changes of all workers. For a large step it reports only its
+ * gradient, and waits for the answer. Only the training thread uses it.
  */
 public final class TaskExecutor implements AutoCloseable {
   /**
@@ -58,6 +59,9 @@ public final class TaskExecutor implements AutoCloseable {
    * network differs from it by this helper's own steps, and by what quantization has not sent yet.
    */
   private final FloatArray replica;
+
+  /** What quantization has not sent of the gradients; null in a run with local steps. */
+  private @Nullable FloatArray gradient;
 
   /** The last message that was applied; null until the first reset. */
   private HelperMessage.@Nullable TrainTasks last;
@@ -149,6 +153,10 @@ public final class TaskExecutor implements AutoCloseable {
     network.restore(new NetworkState(live.parameters(), live.optimizerState(), 0, 0));
     Optional.ofNullable(request.classWeights()).ifPresent(network::setClassWeights);
     replica.clear();
+    if (request.gradients() && gradient == null) {
+      gradient = FloatArray.allocate(replica.length());
+    }
+    Optional.ofNullable(gradient).ifPresent(FloatArray::clear);
     tasks.clear();
     unanswered = null;
     finished = null;
@@ -169,12 +177,16 @@ public final class TaskExecutor implements AutoCloseable {
   private void apply(QuantizedDelta delta) {
     NetworkState live = network.liveState();
     delta.addTo(replica, 1);
-    delta.addTo(live.parameters(), 1);
-    if (unanswered != null) {
+    if (gradient == null) {
+      delta.addTo(live.parameters(), 1);
+    } else {
+      live.parameters().set(replica);
+    }
+    if (unanswered != null && gradient == null) {
       // The quantization error stays in the network, and goes out with the next delta.
       unanswered.addTo(live.parameters(), -KEPT_FRACTION);
-      unanswered = null;
     }
+    unanswered = null;
     network.restore(live);
   }
 
@@ -194,7 +206,7 @@ public final class TaskExecutor implements AutoCloseable {
     // A task from before this helper has restarted may need parts that it no longer has.
     Optional<ShardMetrics> metrics =
         partsOfTasks().allMatch(holding().parts()::contains)
-            ? trainer.train(task, stopped)
+            ? train(task, stopped)
             : Optional.empty();
     if (metrics.isEmpty()) {
       tasks.clear();
@@ -209,12 +221,21 @@ public final class TaskExecutor implements AutoCloseable {
     reportIfAllowed();
   }
 
+  private Optional<ShardMetrics> train(LocalTask task, BooleanSupplier stopped) throws IOException {
+    return gradient == null
+        ? trainer.train(task, stopped)
+        : trainer.addGradients(task, gradient, stopped);
+  }
+
   private void reportIfAllowed() {
     if (finished == null || unanswered != null || last == null) {
       return;
     }
     NetworkState live = network.liveState();
-    QuantizedDelta delta = QuantizedDelta.between(replica, live.parameters(), last.bits());
+    QuantizedDelta delta =
+        gradient == null
+            ? QuantizedDelta.between(replica, live.parameters(), last.bits())
+            : QuantizedDelta.of(gradient, last.bits());
     HelperMessage result =
         new HelperMessage.TaskResult(
             workerId, last.sequence(), finished.metrics(), finished.report(), holding(), megabits);
@@ -222,8 +243,12 @@ public final class TaskExecutor implements AutoCloseable {
     reportedAt = nanoTime.getAsLong();
     unanswered = delta;
     new MessageEnvelope(result, delta.bytes()).send(exchange, keys.ownerInbox());
-    delta.addTo(live.parameters(), KEPT_FRACTION - 1);
-    network.restore(live);
+    if (gradient == null) {
+      delta.addTo(live.parameters(), KEPT_FRACTION - 1);
+      network.restore(live);
+    } else {
+      delta.addTo(gradient, -1);
+    }
   }
 
   /** Predicts items with the final model. That overwrites the parameters, so no task can follow. */
@@ -256,6 +281,7 @@ public final class TaskExecutor implements AutoCloseable {
   public void close() {
     network.release();
     replica.release();
+    Optional.ofNullable(gradient).ifPresent(FloatArray::release);
     data.close().run();
   }
 }
