@@ -11,7 +11,6 @@ import io.trainyard.contract.internal.text.TimeText;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.engine.train.merging.LargeSteps;
 import java.util.Map;
 
 /**
@@ -27,7 +26,9 @@ record SharedEpochs(TrainingData data, TrainingTime time) {
   /** The size of a large step does not depend on how many computers share it. */
   private static final double FACTOR_OF_LARGE_STEPS = 1.3;
 
-  /** The run keeps its epochs unless it still ends sooner than on one computer. */
+  /**
+   * With local steps, the run keeps its epochs unless it still ends sooner than on one computer.
+   */
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     ModelType model = chosen.model();
     Hyperparameters usual = chosen.hyperparameters();
@@ -40,7 +41,10 @@ record SharedEpochs(TrainingData data, TrainingTime time) {
     }
     SharingGain.Times times = time.times(model, usual);
     Hyperparameters longer = withEpochs(model, usual, epochs, given);
-    return time.seconds(model, longer) < times.aloneSeconds()
+    // Helpers would also share the usual epochs, and large steps would then cost a point.
+    boolean needed =
+        time.takesLargeSteps(model, usual, times.used()) && times.seconds() < times.aloneSeconds();
+    return needed || time.seconds(model, longer) < times.aloneSeconds()
         ? new Recommendation(model, longer, chosen.choice(), null)
             .because(CodedReason.of(ReasonCode.SHARED_EPOCHS, times.used(), epochs, usual.epochs()))
         : chosen;
@@ -52,8 +56,7 @@ record SharedEpochs(TrainingData data, TrainingTime time) {
       return 1;
     }
     int computers = time.times(model, settings).used();
-    if (computers >= LargeSteps.MIN_COMPUTERS
-        && LargeSteps.suit(data.layout(model, settings), settings)) {
+    if (time.takesLargeSteps(model, settings, computers)) {
       return FACTOR_OF_LARGE_STEPS;
     }
     return computers < MIN_COMPUTERS ? 1 : 1 + FRACTION_PER_HELPER * (computers - 1);

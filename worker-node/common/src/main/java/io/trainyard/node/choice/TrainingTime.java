@@ -17,6 +17,8 @@ import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.engine.train.merging.LargeSteps;
+import io.trainyard.engine.train.merging.QuantizedDelta;
 import io.trainyard.node.choice.SharingGain.Part;
 import io.trainyard.node.run.Run;
 import java.util.EnumMap;
@@ -84,6 +86,9 @@ record TrainingTime(
 
   /** A step of fine-tuning takes as long as this many forward passes. */
   private static final double PASSES_OF_A_STEP = 2;
+
+  /** Besides its transfers, a large step waits for round trips and for the optimizer. */
+  private static final double STEP_LATENCY_SECONDS = 0.05;
 
   static TrainingTime on(TrainingData data, ClusterResources cluster) {
     FreeComputers free = cluster.freeComputers();
@@ -178,7 +183,27 @@ record TrainingTime(
         new Part(treeSeconds(settings), foldComputers, SharingGain.JOB_EFFICIENCY),
         settings.folds() > 1
             ? new Part(training, foldComputers, SharingGain.JOB_EFFICIENCY)
-            : new Part(training, maxWorkers, SharingGain.TRAINING_EFFICIENCY));
+            : new Part(training, maxWorkers, efficiency(model, settings, training, maxWorkers)));
+  }
+
+  /** In large steps, the computers and the link take turns. */
+  private double efficiency(
+      ModelType model, Hyperparameters settings, double aloneSeconds, int maxWorkers) {
+    int helpers = Math.min(maxWorkers, free.threads().size()) - 1;
+    if (!takesLargeSteps(model, settings, 1 + helpers)) {
+      return SharingGain.TRAINING_EFFICIENCY;
+    }
+    long runItems = Math.round(items(settings)) * settings.epochs();
+    double steps = (double) runItems / LargeSteps.items(runItems, settings.batchSize());
+    int bytes = QuantizedDelta.bytesFor((int) data.layout(model, settings).parameterCount(), 2);
+    double exchange = STEP_LATENCY_SECONDS + 2.0 * helpers * bytes * 8 / 1e6 / free.linkMegabits();
+    double speedUp = aloneSeconds / (aloneSeconds / (1 + helpers) + steps * exchange);
+    return Math.max(0, speedUp - 1) / helpers;
+  }
+
+  boolean takesLargeSteps(ModelType model, Hyperparameters settings, int computers) {
+    return computers >= LargeSteps.MIN_COMPUTERS
+        && LargeSteps.suit(data.layout(model, settings), settings);
   }
 
   /** Only convolutions and detectors are known to follow the speed of the processor. */

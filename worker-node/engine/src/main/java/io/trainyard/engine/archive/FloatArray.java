@@ -136,8 +136,8 @@ public final class FloatArray {
     }
   }
 
-  /** Adds an array of the same length, multiplied by a factor. */
-  public void add(FloatArray other, float factor) {
+  /** Adds an array of the same length. */
+  public void add(FloatArray other) {
     float[] own = new float[BLOCK];
     float[] theirs = new float[BLOCK];
     for (int first = 0; first < length(); first += BLOCK) {
@@ -145,7 +145,7 @@ public final class FloatArray {
       get(first, own, count);
       other.get(first, theirs, count);
       for (int i = 0; i < count; i++) {
-        own[i] += factor * theirs[i];
+        own[i] += theirs[i];
       }
       put(first, own, count);
     }

@@ -40,9 +40,6 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
   /** See {@link Network#addGradient}. */
   StepResult addGradient(Batch batch, StepSettings settings, FloatArray sum);
 
-  /** See {@link Network#applyGradient}. */
-  void applyGradient(FloatArray sum, int items, StepSettings settings);
-
   /**
    * Gives a probe the outputs and the gradient of the layers for these items, or for those of the
    * next step. Of the parameters, only the running statistics of batch norm may change.
@@ -57,7 +54,7 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
    *
    * @param classWeights the weight of each class in the loss; null if all count the same
    * @param seed the seed of dropout and importance sampling
-   * @param shardsPerBatch see {@link Network#trainStep(Batch, double)}; below 1 for a large step
+   * @param shardsPerBatch see {@link Network#trainStep(Batch, double)}
    * @param batchWeight multiplies the batch's mean gradient; it is 1 except for a tiny batch
    */
   @SuppressWarnings("ArrayRecordComponent")

@@ -120,7 +120,11 @@ final class Dl4jComputation implements Computation {
   @Override
   public StepResult trainStep(Batch batch, StepSettings settings) {
     StepResult result = gradient(batch, settings, network.iteration());
-    update(batch.items(), settings);
+    groups.setDl4jRate(settings.learningRate());
+    update.apply(
+        new Dl4jUpdate.Step(
+            settings.learningRate(), weightDecay, groups.all(), settings.batchWeight()),
+        batch.items());
     network.setIteration(network.iteration() + 1);
     return result;
   }
@@ -128,32 +132,17 @@ final class Dl4jComputation implements Computation {
   @Override
   public StepResult addGradient(Batch batch, StepSettings settings, FloatArray sum) {
     StepResult result = gradient(batch, settings, STATISTICS_ITERATION);
-    sum.add(ParameterStore.of(Objects.requireNonNull(network.gradients())), 1);
+    sum.add(ParameterStore.of(Objects.requireNonNull(network.gradients())));
     return result;
-  }
-
-  @Override
-  public void applyGradient(FloatArray sum, int items, StepSettings settings) {
-    ParameterStore.of(Objects.requireNonNull(network.gradients())).set(sum);
-    update(items, settings);
   }
 
   private StepResult gradient(Batch batch, StepSettings settings, long iteration) {
     applyClassWeights(settings.classWeights());
-    Score score =
-        network.iteration() % SCORE_INTERVAL == 0 ? target.score(batch, predict(batch)) : null;
+    Score score = iteration % SCORE_INTERVAL == 0 ? target.score(batch, predict(batch)) : null;
     Nd4j.getRandom().setSeed(settings.seed());
     INDArray features = arrays.features(batch);
     return new StepResult(
         backpropagate(features, arrays.targets(batch), batch.items(), iteration), score);
-  }
-
-  private void update(int items, StepSettings settings) {
-    groups.setDl4jRate(settings.learningRate());
-    update.apply(
-        new Dl4jUpdate.Step(
-            settings.learningRate(), weightDecay, groups.all(), settings.batchWeight()),
-        items);
   }
 
   /** Sums the gradients of the same groups of items in which the fast path applies batch norm. */

@@ -118,11 +118,6 @@ final class LoraComputation implements Computation {
     throw new IllegalStateException("only Muon takes large steps, and it cannot fine-tune");
   }
 
-  @Override
-  public void applyGradient(FloatArray sum, int items, StepSettings settings) {
-    throw new IllegalStateException("only Muon takes large steps, and it cannot fine-tune");
-  }
-
   /**
    * Another pass through the encoder would take as long as a step, so the probe watches the next
    * one.

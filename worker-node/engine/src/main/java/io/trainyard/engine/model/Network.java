@@ -209,10 +209,13 @@ public final class Network implements TrainableNetwork {
     return lossOf(computation.addGradient(batch, settings(position, 1, 1), sum));
   }
 
-  /** Takes one large step with the gradient of so many items. It counts no iteration. */
+  /**
+   * Takes one large step on the fast path, with the gradient of so many items. It counts no
+   * iteration.
+   */
   public void applyGradient(FloatArray sum, int items) {
     double batches = Math.max(1, (double) items / hyperparameters.batchSize());
-    computation.applyGradient(sum, items, settings(iteration(), 1 / batches, 1));
+    ((SimdComputation) computation).applyGradient(sum, items, batches, settings(iteration(), 1, 1));
   }
 
   private Computation.StepSettings settings(long position, double shardsPerBatch, double weight) {

@@ -73,12 +73,10 @@ enum Optimizer {
       long iteration,
       double weightDecay,
       List<OptimizerStep.Group> groups) {
-    // A large step stands for several batches, and the second moments decay as they would in those.
-    double batches = Math.max(1, 1 / settings.shardsPerBatch());
     return new OptimizerStep(
-        rule(StrictMath.pow(beta2, batches), Math.max(1, settings.shardsPerBatch())),
+        rule(beta2, settings.shardsPerBatch()),
         settings.learningRate(),
-        (long) (iteration / batches),
+        iteration,
         decouplesDecay() ? 0 : weightDecay,
         decouplesDecay() ? weightDecay : 0,
         groups,

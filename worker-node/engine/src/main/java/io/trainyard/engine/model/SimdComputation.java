@@ -136,14 +136,23 @@ final class SimdComputation implements Computation {
             STATISTICS_ITERATION,
             loss::backward,
             own);
-    sum.add(ParameterStore.of(Objects.requireNonNull(network.gradients())), 1);
+    sum.add(ParameterStore.of(Objects.requireNonNull(network.gradients())));
     return loss.result();
   }
 
-  @Override
-  public void applyGradient(FloatArray sum, int items, StepSettings settings) {
+  /**
+   * The step stands for so many batches, and Adam's second moments decay as they would in those.
+   */
+  void applyGradient(FloatArray sum, int items, double batches, StepSettings settings) {
+    double beta2 = Math.pow(layout.architecture().adamBeta2(), batches);
+    long steps = (long) (network.iteration() / batches);
     FloatBuffer state = trainingBuffers().optimizerState();
-    layers().apply(sum.buffer(), items, nextStep(settings), state);
+    layers()
+        .apply(
+            sum.buffer(),
+            items,
+            optimizer.step(settings, beta2, steps, weightDecay, groups.all()),
+            state);
   }
 
   /** A lack of heap would end the process, so it is ruled out first. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * not notice a renamed field. Increase {@code ExchangeKeys.FORMAT} with any change here.
  */
 class WireFormatTest {
-  private static final String PREFIX = "trainyard:helpers:12:";
+  private static final String PREFIX = "trainyard:helpers:13:";
   private static final String ATTEMPT = PREFIX + "run:2:";
   private static final String FOLD_JOB = ATTEMPT + "fold:1:4-8:3:0.5";
 

@@ -106,10 +106,17 @@ public final class AdaptiveTrainer implements AutoCloseable {
     return 1 + helperCount;
   }
 
-  /** Serves the helpers while the owner validates. They may be up to an epoch ahead. */
+  /**
+   * Serves the helpers while the owner validates. They may be up to an epoch ahead. With large
+   * steps it is half as much, because only the owner's batches move the running statistics of batch
+   * norm.
+   */
   public void serveDuringValidation() {
-    if (server.isInUse() && server.trained().items() < job.training().items()) {
+    long lead = job.training().items() / (helpers.takeLargeSteps() ? 2 : 1);
+    if (server.isInUse() && server.trained().items() < lead) {
+      long started = ticker.getAsLong();
       helperCount = helpers.serve(server);
+      timer.add(TrainingPhase.VALIDATE, ticker.getAsLong() - started);
     }
   }
 
@@ -180,7 +187,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
             && !batchTrainer.ensureMeasuredItems(tracker.epochsDone() + 1, 0, stopped))) {
       return false;
     }
-    FloatArray start = startTask();
+    network.restoreParameters(server.parameters());
     Pace.TaskSize size = helpers.ownTaskSize();
     LocalTask task = server.newTask(helpers.ownItems(size.items()), size, 0);
     FloatArray gradient = server.gradient().scratch();
@@ -188,14 +195,16 @@ public final class AdaptiveTrainer implements AutoCloseable {
     ShardMetrics metrics = taskTrainer().addGradients(task, gradient, () -> false).orElseThrow();
     var report = new Pace.Report(size.items(), nanosSince(busyBefore), servingNanos);
     servingNanos = 0;
-    helpers.wholeBatchTrained(report.busyNanos() * batchSize / size.items(), /* shared= */ true);
+    if (size.items() == batchSize) {
+      helpers.wholeBatchTrained(report.busyNanos(), /* shared= */ true);
+    }
     var _ =
         helpers.ownTaskDone(
             new AdaptiveHelpers.OwnResult(
                 report, metrics.meanLoss(), gradient.norm() / size.items()));
     server.gradient().add(gradient, size.items(), metrics);
-    // Only the owner's batches move the running statistics of batch norm.
-    server.mergeOwn(start, 1);
+    // The running statistics have moved.
+    server.parameters().set(network.liveState().parameters());
     serve();
     return true;
   }
@@ -213,8 +222,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
     double norm = start.distanceTo(network.liveState().parameters());
     double weight =
         helpers.ownTaskDone(new AdaptiveHelpers.OwnResult(report, metrics.meanLoss(), norm));
-    server.mergeOwn(start, weight);
-    server.trained().add(report.items(), metrics);
+    server.mergeOwn(start, weight, report.items(), metrics);
   }
 
   private TaskTrainer taskTrainer() throws IOException {

@@ -60,7 +60,12 @@ public final class Pace {
    *
    * @param lostNanos the time that a helper has waited for the owner, or the owner has served them
    */
-  public record Report(int items, long busyNanos, long lostNanos) {}
+  public record Report(int items, long busyNanos, long lostNanos) {
+    /** A helper that has missed a large step counts as slower, so that it is in time for others. */
+    public Report late() {
+      return new Report(Math.ceilDiv(items, 2), busyNanos, lostNanos);
+    }
+  }
 
   public Pace(ScalingRules rules) {
     this.rules = rules;

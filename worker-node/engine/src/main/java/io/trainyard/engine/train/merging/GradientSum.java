@@ -18,8 +18,9 @@ public final class GradientSum {
   private record Share(int items, ShardMetrics metrics) {}
 
   GradientSum(int parameterCount) {
-    this.sum = FloatArray.zeros(parameterCount);
-    this.spare = FloatArray.allocate(parameterCount);
+    this.sum = FloatArray.outsideHeap(parameterCount);
+    this.spare = FloatArray.outsideHeap(parameterCount);
+    sum.clear();
   }
 
   public void add(QuantizedDelta gradient, int items, ShardMetrics metrics) {
@@ -28,7 +29,7 @@ public final class GradientSum {
   }
 
   public void add(FloatArray gradient, int items, ShardMetrics metrics) {
-    sum.add(gradient, 1);
+    sum.add(gradient);
     shares.add(new Share(items, metrics));
   }
 

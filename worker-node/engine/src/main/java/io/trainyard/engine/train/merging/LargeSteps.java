@@ -1,7 +1,6 @@
 package io.trainyard.engine.train.merging;
 
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.model.NetworkLayout;
 
 /**
@@ -16,6 +15,12 @@ public final class LargeSteps {
   private static final double ITEMS_PER_ROOT = 4;
   private static final int MIN_STEPS = 150;
 
+  /** The rate grows with the batches of a step, and must not explode for a small batch size. */
+  private static final int MAX_BATCHES = 40;
+
+  /** The default networks use each parameter 60 to 90 times for an item. */
+  private static final int MIN_USES_OF_PARAMETER = 30;
+
   private LargeSteps() {}
 
   /**
@@ -24,7 +29,7 @@ public final class LargeSteps {
    */
   public static boolean suit(NetworkLayout layout, Hyperparameters settings) {
     return layout.classifiesPictures()
-        && layout.model() == ModelType.CNN
+        && layout.description().multiplyAdds() >= MIN_USES_OF_PARAMETER * layout.parameterCount()
         && layout.muonMultiplyAdds(settings) > 0;
   }
 
@@ -32,11 +37,11 @@ public final class LargeSteps {
   public static int items(long runItems, int batchSize) {
     double items =
         Math.min(ITEMS_PER_ROOT * Math.sqrt((double) runItems), (double) runItems / MIN_STEPS);
-    return (int) Math.max(batchSize, items);
+    return (int) Math.clamp(items, batchSize, (double) MAX_BATCHES * batchSize);
   }
 
-  /** Multiplies the learning rate. {@link StrictMath} gives the same bits on every computer. */
+  /** Multiplies the learning rate. */
   public static double rateFactor(double batches) {
-    return StrictMath.pow(batches, RATE_POWER);
+    return Math.pow(batches, RATE_POWER);
   }
 }

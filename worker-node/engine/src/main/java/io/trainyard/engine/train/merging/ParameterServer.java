@@ -90,8 +90,11 @@ public final class ParameterServer {
     trained.add(items, metrics);
   }
 
-  /** Adds the owner's change, which is the difference between its network and {@code start}. */
-  public void mergeOwn(FloatArray start, double weight) {
+  /**
+   * Does the same for the owner, whose change is the difference between its network and {@code
+   * start}.
+   */
+  public void mergeOwn(FloatArray start, double weight, int items, ShardMetrics metrics) {
     FloatArray shared = parameters();
     FloatArray own = network.liveState().parameters();
     float[] before = new float[BLOCK];
@@ -108,6 +111,7 @@ public final class ParameterServer {
       }
       shared.put(offset, sum, count);
     }
+    trained.add(items, metrics);
   }
 
   public GradientSum gradient() {
@@ -115,6 +119,11 @@ public final class ParameterServer {
       gradient = new GradientSum(parameters().length());
     }
     return gradient;
+  }
+
+  /** Only the fast path takes large steps. */
+  public boolean canStep() {
+    return network.isFast();
   }
 
   /** Takes a large step with the {@link #gradient}. */

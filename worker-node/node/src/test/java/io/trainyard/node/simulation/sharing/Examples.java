@@ -9,6 +9,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
@@ -17,8 +18,7 @@ final class Examples {
   static final ItemShape SHAPE = ItemShape.of(12);
   static final int CLASSES = 3;
 
-  private static final ChunkCodec CODEC =
-      ChunkCodec.of(SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
+  static final ItemShape PICTURE = ItemShape.of(10, 10, 1);
 
   private Examples() {}
 
@@ -41,24 +41,39 @@ final class Examples {
     return of(count, partSize, (index, random) -> random.nextInt(index % 7 == 0 ? 256 : 85));
   }
 
+  /** All pixels of a picture are equal to the first. */
+  static InMemorySplitData pictures(int count, int partSize) {
+    return of(PICTURE, count, partSize, (index, random) -> random.nextInt(256));
+  }
+
   @FunctionalInterface
   private interface FirstByte {
     int of(int index, Random random);
   }
 
   private static InMemorySplitData of(int count, int partSize, FirstByte firstByte) {
+    return of(SHAPE, count, partSize, firstByte);
+  }
+
+  private static InMemorySplitData of(
+      ItemShape shape, int count, int partSize, FirstByte firstByte) {
+    ChunkCodec codec =
+        ChunkCodec.of(shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
     Random random = new Random(count);
     List<Chunk> chunks = new ArrayList<>();
-    byte[] item = new byte[SHAPE.size()];
+    byte[] item = new byte[shape.size()];
     for (int first = 0; first < count; first += partSize) {
       ByteBuffer raw =
           ByteBuffer.allocate(Math.min(partSize, count - first) * (Short.BYTES + item.length));
       for (int index = first; raw.hasRemaining(); index++) {
         random.nextBytes(item);
         item[0] = (byte) firstByte.of(index, random);
+        if (shape.equals(PICTURE)) {
+          Arrays.fill(item, item[0]);
+        }
         raw.putShort((short) ((item[0] & 0xFF) * CLASSES / 256)).put(item);
       }
-      chunks.add(CODEC.unpack(raw.array()));
+      chunks.add(codec.unpack(raw.array()));
     }
     return new InMemorySplitData(chunks);
   }

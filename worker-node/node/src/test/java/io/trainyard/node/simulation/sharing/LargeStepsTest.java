@@ -70,6 +70,18 @@ class LargeStepsTest {
   }
 
   @Test
+  void aPauseDoesNotLengthenTheWaitForALostComputer() {
+    List<Guest> guests = run.addGuests(5);
+    run.at(15, () -> run.owner.process.suspend());
+    run.at(15, () -> guests.getFirst().replaceProcess());
+    run.at(615, () -> run.owner.process.resume());
+
+    run.finish();
+
+    assertThat(run.seconds - 600).isLessThan(run.secondsAlone() / 2.5);
+  }
+
+  @Test
   void theOwnerGoesOnAloneWhenAllAreLostAtOnce() {
     List<Guest> guests = run.addGuests(5);
     run.at(15, () -> guests.forEach(Guest::replaceProcess));

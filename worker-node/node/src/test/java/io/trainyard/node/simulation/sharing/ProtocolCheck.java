@@ -32,6 +32,7 @@ final class ProtocolCheck {
   /** The guests that have been asked for gradients. */
   final Set<String> gradients = new HashSet<>();
 
+  private final Set<String> gradientTasks = new HashSet<>();
   private final IdentityHashMap<byte[], Boolean> resultWasReceived = new IdentityHashMap<>();
   private @Nullable ParameterServer server;
   private int training;
@@ -45,6 +46,7 @@ final class ProtocolCheck {
     if (envelope.message() instanceof HelperMessage.TrainTasks tasks) {
       if (tasks.gradients()) {
         gradients.add(guest.name);
+        gradientTasks.add(guest.name + " " + tasks.sequence());
       }
       FloatArray shared = Objects.requireNonNull(server).parameters();
       Map<Long, FloatArray> known = replicas.computeIfAbsent(guest.name, name -> new HashMap<>());
@@ -63,7 +65,7 @@ final class ProtocolCheck {
     if (envelope.message() instanceof HelperMessage.TaskResult result) {
       FloatArray replica = replicas.getOrDefault(guest.name, Map.of()).get(result.sequence());
       FloatArray own = Objects.requireNonNull(guest.network).liveState().parameters();
-      if (gradients.contains(guest.name)) {
+      if (gradientTasks.contains(guest.name + " " + result.sequence())) {
         // Its running statistics have moved.
         for (OptimizerStep.Group trained : guest.network.parameterGroups()) {
           assertThat(own.slice(trained.first(), trained.size()).toArray())

@@ -116,14 +116,23 @@ final class SharedRun {
   /** Makes the items tiny pictures, which a convolution learns with Muon. */
   void useMuon(int epochs) {
     model = ModelType.CNN;
+    training = Examples.pictures((int) training.items(), PART_SIZE);
+    validation = Examples.pictures(200, PART_SIZE);
+    test = Examples.pictures(500, PART_SIZE);
     settings =
         settings(
             epochs,
-            Map.of("layers", "conv 8, batchnorm, relu", "optimizer", "muon", "schedule", "linear"));
+            Map.of(
+                "layers",
+                "conv 6, batchnorm, relu, globalmaxpool",
+                "optimizer",
+                "muon",
+                "schedule",
+                "linear"));
   }
 
   NetworkLayout layout() {
-    ItemShape shape = model == ModelType.CNN ? ItemShape.of(2, 2, 3) : Examples.SHAPE;
+    ItemShape shape = model == ModelType.CNN ? Examples.PICTURE : Examples.SHAPE;
     return NetworkLayout.of(model, shape, Examples.CLASSES, settings);
   }
 

@@ -42,11 +42,6 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   /** The owner must get to its own steps, even if messages arrive as fast as it answers them. */
   private static final int MAX_MESSAGES_AT_ONCE = 32;
 
-  /**
-   * The owner looks for results after each batch, so near the end of a step its batches are small.
-   */
-  private static final int PIECES_OF_BATCH = 4;
-
   private final TrainingJob job;
   private final ScalingRules rules;
   private final HelpersConnection connection;
@@ -63,10 +58,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   private @Nullable PartAssignment parts;
 
   /** The large step for which the workers compute; null while they take local steps. */
-  private @Nullable StepDeadline step;
-
-  /** How many items the owner is still expected to add to it. */
-  private int ownItemsLeft;
+  private @Nullable LargeStep step;
 
   /**
    * @param listener receives the throughput of each worker, about once a second
@@ -105,7 +97,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       }
       handle(envelope.get(), server);
     }
-    if (step == null && suitsLargeSteps()) {
+    if (step == null && suitsLargeSteps(server)) {
       changeToLargeSteps();
     }
     if (step == null || endLargeStep(step, server)) {
@@ -121,10 +113,12 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
         : (int) roster.all().stream().filter(RecruitedHelper::hasReplica).count();
   }
 
-  /** Whole batches of a streamed dataset are all that the owner could train on. */
-  private boolean suitsLargeSteps() {
-    return 1 + roster.all().size() >= LargeSteps.MIN_COMPUTERS
+  /** Of a streamed dataset, the owner can read only whole batches in their order. */
+  private boolean suitsLargeSteps(ParameterServer server) {
+    long ready = roster.all().stream().filter(each -> !each.holding().parts().isEmpty()).count();
+    return 1 + ready >= LargeSteps.MIN_COMPUTERS
         && job.training() instanceof ItemSelector
+        && server.canStep()
         && LargeSteps.suit(job.layout(), job.hyperparameters());
   }
 
@@ -133,23 +127,29 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     roster.all().forEach(RecruitedHelper::reset);
     check.expectGradients();
     monitor.expectWaiting();
-    step = new StepDeadline(nanoTime.getAsLong());
+    step = newStep();
   }
 
   /** Takes the step if it is complete. Returns whether a new one begins. */
-  private boolean endLargeStep(StepDeadline current, ParameterServer server) {
+  private boolean endLargeStep(LargeStep current, ParameterServer server) {
     if (server.isInUse()) {
-      int items = server.gradient().items();
-      boolean over = current.isOver(nanoTime.getAsLong()) && items >= rules.batchSize();
-      // If most helpers are lost, the owner has filled the step by itself.
-      if (!over && items < 3 * rules.largeStepItems() / 2) {
+      if (!current.isComplete(server.gradient().items(), nanoTime.getAsLong())) {
         return false;
       }
       server.step();
     }
-    step = new StepDeadline(nanoTime.getAsLong());
-    ownItemsLeft = pace.shareOfLargeStep(ledger.owner(), 1 + roster.all().size()).items();
+    step = newStep();
     return true;
+  }
+
+  private LargeStep newStep() {
+    return new LargeStep(rules, shareOfStep(ledger.owner()).items(), nanoTime.getAsLong());
+  }
+
+  /** If few computers are left, the steps get smaller. */
+  private Pace.TaskSize shareOfStep(String worker) {
+    return pace.shareOfLargeStep(
+        worker, Math.max(LargeSteps.MIN_COMPUTERS, 1 + roster.all().size()));
   }
 
   @Override
@@ -188,8 +188,8 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       roster.release(worker, rejection.get(), now);
       return;
     }
-    double weight = pace.record(worker, result.report());
     boolean counts = step == null || step.arrived(worker, now);
+    double weight = pace.record(worker, counts ? result.report() : result.report().late());
     if (step == null) {
       server.merge(delta, weight, task.items(), result.metrics());
     } else if (counts) {
@@ -216,6 +216,8 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       List<LocalTask> tasks = nextTasks(helper, server);
       if (!tasks.isEmpty()) {
         send(helper, tasks, server);
+      } else {
+        gains.remove(helper.worker());
       }
     }
   }
@@ -246,9 +248,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     int wanted = step == null ? RecruitedHelper.OPEN_TASKS : 1;
     for (int open = helper.openTasks(); open < wanted; open++) {
       Pace.TaskSize size =
-          step == null
-              ? pace.sizeFor(helper.worker())
-              : pace.shareOfLargeStep(helper.worker(), 1 + roster.all().size());
+          step == null ? pace.sizeFor(helper.worker()) : shareOfStep(helper.worker());
       List<PartSpan> spans =
           parts().schedule().take(helper.worker(), helper.holding(), size.items());
       if (!spans.isEmpty()) {
@@ -283,12 +283,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
 
   @Override
   public Pace.TaskSize ownTaskSize() {
-    if (step == null) {
-      return pace.sizeFor(ledger.owner());
-    }
-    int items = Math.clamp(ownItemsLeft, rules.batchSize() / PIECES_OF_BATCH, rules.batchSize());
-    ownItemsLeft -= items;
-    return pace.gradientTask(items);
+    return step == null ? pace.sizeFor(ledger.owner()) : pace.gradientTask(step.nextOwnItems());
   }
 
   @Override

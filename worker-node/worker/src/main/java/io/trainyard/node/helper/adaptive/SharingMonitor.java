@@ -88,13 +88,17 @@ final class SharingMonitor {
 
   private @Nullable Bottleneck bottleneck(List<RecruitedHelper> all) {
     boolean waiting = meanLoss(measured(all)) > NOTABLE_LOSS;
-    if (!fetching.isEmpty() && (waiting || all.stream().anyMatch(each -> each.openTasks() == 0))) {
+    if (!fetching.isEmpty() && (waiting || all.stream().anyMatch(this::lacksTasks))) {
       return Bottleneck.data();
     }
     if (waiting && isOwnerOverloaded()) {
       return Bottleneck.slowComputer(ledger.computerOf(ledger.owner()));
     }
     return waiting ? Bottleneck.link() : null;
+  }
+
+  private boolean lacksTasks(RecruitedHelper helper) {
+    return waitingIsUsual ? !helper.hasReplica() : helper.openTasks() == 0;
   }
 
   boolean isOwnerOverloaded() {
