@@ -108,7 +108,7 @@ class SharingGainTest {
     Recommendation usual =
         Objects.requireNonNull(cluster.settings().defaults(PICTURES).recommended());
 
-    assertThat(usual.hyperparameters().epochs()).isEqualTo(11);
+    assertThat(usual.hyperparameters().epochs()).isEqualTo(9);
     assertThat(Objects.requireNonNull(usual.quick()).hyperparameters().epochs()).isLessThan(7);
   }
 

@@ -57,7 +57,7 @@ class TimeBudgetTest {
   }
 
   @Test
-  void manyComputersGetAWiderNetworkOnlyWithTheEpochsThatMakeUpForStaleResults() {
+  void manyComputersGetAWiderNetworkOnlyWithTheEpochsThatMakeUpForLargeSteps() {
     cluster.free = new FreeComputers(Collections.nCopies(10, 2), 100);
     TrainingSpec standard = run(null, "standard", LIKE_CIFAR);
 
@@ -67,11 +67,11 @@ class TimeBudgetTest {
             .filter(run -> parameters(run, LIKE_CIFAR) > parameters(standard, LIKE_CIFAR))
             .toList();
 
-    assertThat(standard.hyperparameters().epochs()).isEqualTo(11);
+    assertThat(standard.hyperparameters().epochs()).isEqualTo(9);
     assertThat(wider)
         .map(run -> run.hyperparameters().epochs())
         .isNotEmpty()
-        .allMatch(epochs -> epochs >= 11);
+        .allMatch(epochs -> epochs >= 9);
   }
 
   @Test
