@@ -6,6 +6,9 @@
  * owner included, trains a copy on a {@link LocalTask} of a few steps ({@link TaskTrainer}), and
  * reports how that has changed it. The server adds a fraction of each change as it arrives.
  *
+ * <p>In a run that suits {@code LargeSteps}, many workers report gradients instead, and the server
+ * takes one step with their {@code GradientSum}.
+ *
  * <ul>
  *   <li>{@link AdaptiveTrainer} is the entry point of the training loop. It reaches the helpers
  *       through {@link AdaptiveHelpers}, which the node's package {@code helper} implements.
