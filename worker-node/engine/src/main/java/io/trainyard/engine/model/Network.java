@@ -7,16 +7,13 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.dl4j.Dl4jModel;
-import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.probe.LayerRows;
 import io.trainyard.engine.probe.ProbeSize;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.simd.optimizer.OptimizerStep;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -247,18 +244,11 @@ public final class Network implements TrainableNetwork {
   public LayerProbe measure(Batch items) {
     FloatArray parameters = liveState().parameters();
     LayerProbe probe = new LayerProbe(rows(), parameters.buffer());
-    Map<Integer, float[]> runningStatistics = new HashMap<>();
-    for (NamedParameter tensor : layout.description().tensors()) {
-      if (tensor.role() == NamedParameter.Role.STATISTIC) {
-        runningStatistics.put(
-            (int) tensor.offset(),
-            parameters.slice((int) tensor.offset(), (int) tensor.size()).toArray());
-      }
-    }
+    RunningStatistics before = RunningStatistics.of(layout, parameters);
     try {
       computation.measure(items, classWeights, probe);
     } finally {
-      runningStatistics.forEach((offset, values) -> parameters.put(offset, values, values.length));
+      before.restoreIn(parameters);
     }
     return probe;
   }

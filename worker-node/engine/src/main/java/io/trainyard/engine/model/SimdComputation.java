@@ -144,7 +144,7 @@ final class SimdComputation implements Computation {
    * The step stands for so many batches, and Adam's second moments decay as they would in those.
    */
   void applyGradient(FloatArray sum, int items, double batches, StepSettings settings) {
-    double beta2 = Math.pow(layout.architecture().adamBeta2(), batches);
+    double beta2 = StrictMath.pow(layout.architecture().adamBeta2(), batches);
     long steps = (long) (network.iteration() / batches);
     FloatBuffer state = trainingBuffers().optimizerState();
     layers()

@@ -8,6 +8,7 @@ import io.trainyard.engine.probe.ProbeSchedule;
 import io.trainyard.engine.train.TrainingListener.Warning;
 import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
 import io.trainyard.engine.train.adaptive.AdaptiveTrainer;
+import io.trainyard.engine.train.merging.LargeSteps;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
@@ -28,6 +29,7 @@ import java.util.stream.LongStream;
  */
 final class Rounds implements AutoCloseable {
   private final TrainingJob job;
+  private final Network network;
   private final ProgressTracker tracker;
   private final TrainingListener listener;
   private final WorkerCountHistory workerCounts;
@@ -49,6 +51,7 @@ final class Rounds implements AutoCloseable {
     BatchTrainer batches = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
     TrainingProgress from = job.startProgress();
     this.job = job;
+    this.network = network;
     this.tracker = tracker;
     this.listener = listener;
     this.workerCounts = new WorkerCountHistory(workers, from.workers());
@@ -88,7 +91,9 @@ final class Rounds implements AutoCloseable {
   private Optional<List<BatchMetrics>> trainRound(BooleanSupplier stopped) throws IOException {
     int shards = workerCounts.chooseForNextRound(tracker.iteration());
     RoundScaling scaling = RoundScaling.of(job.layout(), job.hyperparameters(), shards);
-    Round round = plan(shards, scaling);
+    boolean gradients = takesLargeStep(shards);
+    scaling = gradients ? new RoundScaling(scaling.iterations(), 1, 1) : scaling;
+    Round round = plan(shards, scaling, gradients);
     measureIfDue(round.iterations());
     double before = busySeconds();
     Optional<List<BatchMetrics>> trained = roundTrainer.train(round, scaling.outerRate(), stopped);
@@ -97,8 +102,16 @@ final class Rounds implements AutoCloseable {
     return trained;
   }
 
+  /** A large step starts from the parameters before its round, so they must be initialised. */
+  private boolean takesLargeStep(int shards) {
+    return shards >= LargeSteps.MIN_COMPUTERS
+        && network.isFast()
+        && !network.needsInitFromData()
+        && LargeSteps.suit(job.layout(), job.hyperparameters());
+  }
+
   /** Chooses the iterations of the next round, and the learning rate of each. */
-  private Round plan(int shards, RoundScaling scaling) {
+  private Round plan(int shards, RoundScaling scaling, boolean gradients) {
     long position = tracker.position();
     long perEpoch = job.iterationsPerEpoch();
     List<Double> learningRates =
@@ -106,7 +119,11 @@ final class Rounds implements AutoCloseable {
             .mapToObj(at -> scaling.rateFactor() * tracker.learningRateAt(at))
             .toList();
     return new Round(
-        Math.toIntExact(position / perEpoch + 1), position % perEpoch, shards, learningRates);
+        Math.toIntExact(position / perEpoch + 1),
+        position % perEpoch,
+        shards,
+        learningRates,
+        gradients);
   }
 
   /** A round ends with its epoch at the latest, or where recorded steering must be replayed. */

@@ -45,6 +45,27 @@ class ScaledRoundsTest {
         .isEqualTo(state(scaled, helpers(scaled, Behaviour.TAKES_NOTHING)));
   }
 
+  @Test
+  void largeStepsLearnAsWellAsOneWorkerWhoeverComputesAGradient() throws IOException {
+    // The last round of an epoch has fewer items than workers.
+    TrainingJob job = SmallJobs.ofPictures(2_003, 6);
+    LocalHelpers mixed =
+        helpers(
+            job,
+            Behaviour.ANSWERS,
+            Behaviour.BREAKS_OFF,
+            Behaviour.NEVER_ANSWERS,
+            Behaviour.ANSWERS);
+
+    TrainingOutcome.Finished shared = train(job, mixed);
+
+    assertThat(mixed.rounds.stream().skip(1)).isNotEmpty().allMatch(it -> it.round().gradients());
+    assertThat(shared.network().copyState())
+        .isEqualTo(state(job, helpers(job, Behaviour.TAKES_NOTHING)));
+    assertThat(shared.test().score().value())
+        .isGreaterThan(train(job, HelperWorkers.NONE).test().score().value() - 0.03);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {5, 150, 420})
   void aStopWithinARoundDoesNotChangeTheModel(int stopChecks) throws IOException {

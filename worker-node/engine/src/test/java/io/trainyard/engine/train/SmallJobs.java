@@ -12,6 +12,7 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 
@@ -25,6 +26,36 @@ public final class SmallJobs {
   public static TrainingJob of(int items, Hyperparameters settings) {
     NetworkLayout layout = NetworkLayout.of(ModelType.MLP, SHAPE, CLASSES, settings);
     return TrainingJob.of(layout, settings, items(items, 1), items(200, 2), items(200, 2));
+  }
+
+  /** A CNN with Muon on pictures of one grey, which determines the class. */
+  static TrainingJob ofPictures(int items, int epochs) {
+    var settings =
+        new Hyperparameters(
+            epochs,
+            40,
+            0.01,
+            5,
+            Map.of(
+                "layers",
+                "whiten, relu, conv 6, batchnorm, relu, globalmaxpool",
+                "optimizer",
+                "muon",
+                "schedule",
+                "linear"));
+    ItemShape shape = ItemShape.of(10, 10, 1);
+    Random random = new Random(1);
+    ByteBuffer raw = ByteBuffer.allocate(items * (Short.BYTES + shape.size()));
+    while (raw.hasRemaining()) {
+      int grey = random.nextInt(248);
+      raw.putShort((short) (grey * CLASSES / 248));
+      random.ints(shape.size(), grey, grey + 8).forEach(pixel -> raw.put((byte) pixel));
+    }
+    var codec =
+        ChunkCodec.of(shape, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
+    var data = new InMemorySplitData(List.of(codec.unpack(raw.array())));
+    return TrainingJob.of(
+        NetworkLayout.of(ModelType.CNN, shape, CLASSES, settings), settings, data, data, data);
   }
 
   /** About one item in a hundred has the second of two classes. */

@@ -57,7 +57,7 @@ final class SimulatedRounds {
     int length = (int) Math.min(left, shares == 1 ? 1 : LONGEST);
     int epoch = (int) (from.iteration() / perEpoch) + 1;
     Round round =
-        new Round(epoch, inEpoch, shares, Collections.nCopies(length, from.learningRate()));
+        new Round(epoch, inEpoch, shares, Collections.nCopies(length, from.learningRate()), false);
     network.set(from.value(), from.iteration(), from.learningRate());
     try {
       return learner

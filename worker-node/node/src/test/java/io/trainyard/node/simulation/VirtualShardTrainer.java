@@ -1,5 +1,6 @@
 package io.trainyard.node.simulation;
 
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.merging.AveragedState;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShardMetrics;
@@ -36,6 +37,11 @@ final class VirtualShardTrainer implements ShardTrainer {
       network.learn(round, share);
     }
     return Optional.of(ShardMetrics.ofLosses(new double[round.iterations()]));
+  }
+
+  @Override
+  public void applyGradient(Round round, FloatArray start) {
+    throw new AssertionError("the simulated rounds take local steps");
   }
 
   @Override

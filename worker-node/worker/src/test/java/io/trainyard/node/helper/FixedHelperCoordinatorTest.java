@@ -99,7 +99,7 @@ class FixedHelperCoordinatorTest {
   }
 
   private static Round round(int shards) {
-    return new Round(1, 0, shards, Collections.nCopies(10, 0.001));
+    return new Round(1, 0, shards, Collections.nCopies(10, 0.001), false);
   }
 
   private FixedHelperCoordinator ready(int workers) {

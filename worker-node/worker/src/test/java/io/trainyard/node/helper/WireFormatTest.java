@@ -32,9 +32,9 @@ class WireFormatTest {
   private static final String ATTEMPT = PREFIX + "run:2:";
   private static final String FOLD_JOB = ATTEMPT + "fold:1:4-8:3:0.5";
 
-  private static final Round ROUND = new Round(2, 40, 2, List.of(0.5));
+  private static final Round ROUND = new Round(2, 40, 2, List.of(0.5), false);
   private static final String ROUND_JSON =
-      "{'epoch':2,'firstIteration':40,'shardCount':2,'learningRates':[0.5]}";
+      "{'epoch':2,'firstIteration':40,'shardCount':2,'learningRates':[0.5],'gradients':false}";
 
   private static final ShardMetrics METRICS =
       new ShardMetrics(new double[] {1.5, 2}, new double[] {Double.NaN, 1}, ScoreMetric.ACCURACY);

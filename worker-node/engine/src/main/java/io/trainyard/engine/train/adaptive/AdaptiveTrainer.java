@@ -245,7 +245,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
         return Optional.empty();
       }
       long first = ownIteration++ % (job.training().items() / batchSize);
-      Round batch = new Round(tracker.epochsDone() + 1, first, 1, List.of(rates.get(i)));
+      Round batch = new Round(tracker.epochsDone() + 1, first, 1, List.of(rates.get(i)), false);
       double busyBefore = batchTrainer.busySeconds();
       ShardMetrics trained = batchTrainer.train(batch, 0, () -> false).orElseThrow();
       helpers.wholeBatchTrained(nanosSince(busyBefore), /* shared= */ true);

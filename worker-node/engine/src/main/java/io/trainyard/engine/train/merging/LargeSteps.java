@@ -40,8 +40,8 @@ public final class LargeSteps {
     return (int) Math.clamp(items, batchSize, (double) MAX_BATCHES * batchSize);
   }
 
-  /** Multiplies the learning rate. */
+  /** Multiplies the learning rate. {@link StrictMath} gives the same bits on every computer. */
   public static double rateFactor(double batches) {
-    return Math.pow(batches, RATE_POWER);
+    return StrictMath.pow(batches, RATE_POWER);
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.augmentation.PictureAugmentation;
 import io.trainyard.data.item.augmentation.PictureAugmenter;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.ClassWeights;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
@@ -15,6 +16,8 @@ import io.trainyard.engine.probe.ProbeSize;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.merging.AveragedState;
+import io.trainyard.engine.train.merging.LargeSteps;
+import io.trainyard.simd.featuremap.BatchStatistics;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +100,9 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
       close();
       initFromData(network, training);
     }
-    return trainSteps(round, shard, stopped);
+    return round.gradients()
+        ? sumGradients(round, shard, stopped)
+        : trainSteps(round, shard, stopped);
   }
 
   private Optional<ShardMetrics> trainSteps(Round round, int shard, BooleanSupplier stopped)
@@ -126,6 +131,45 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
       metrics = metrics.with(i, loss, network.trainingScore());
     }
     return Optional.of(metrics);
+  }
+
+  /** The shard is one range of the round's items, so that batch norm sees many at a time. */
+  private Optional<ShardMetrics> sumGradients(Round round, int shard, BooleanSupplier stopped)
+      throws IOException {
+    int start = round.shardStart(itemsOf(round), shard);
+    int count = round.shardStart(itemsOf(round), shard + 1) - start;
+    long first = round.firstIteration() * batchSize + start;
+    if (measuresNextStep && !ensureMeasuredItems(round.epoch(), first, stopped)) {
+      return Optional.empty();
+    }
+    try (ShardGradient gradient = new ShardGradient(network)) {
+      int[] groups = count == 0 ? new int[1] : BatchStatistics.groups(count, batch.capacity());
+      for (int i = 1; i < groups.length; i++) {
+        Optional<BatchLoader> items = seek(round.epoch(), first + groups[i - 1], stopped);
+        if (items.isEmpty() || (i > 1 && stopped.getAsBoolean())) {
+          return Optional.empty();
+        }
+        Batch loaded = loadBatch(items.get(), groups[i] - groups[i - 1]);
+        timer.time(
+            TrainingPhase.TRAIN, () -> gradient.add(loaded, epoch * training.items() + position));
+      }
+      return Optional.of(gradient.leaveInNetwork(round));
+    }
+  }
+
+  @Override
+  public void applyGradient(Round round, FloatArray start) {
+    double batches = (double) itemsOf(round) / batchSize;
+    network.setLearningRate(
+        round.learningRates().get(round.iterations() / 2) * LargeSteps.rateFactor(batches));
+    try (ShardGradient gradient = new ShardGradient(network)) {
+      gradient.takeFromNetwork(start);
+      watch(() -> gradient.apply(itemsOf(round)));
+    }
+  }
+
+  private int itemsOf(Round round) {
+    return (round.iterations() - 1) * batchSize + batchSizeOf(round, round.iterations() - 1);
   }
 
   private double trainStep(Batch shard, double shardsPerBatch) throws IOException {

@@ -91,6 +91,9 @@ final class LocalSgdRound {
     if (outerRate != 1 && owner.start().iteration() > 0) {
       averaged.scaleChangeSince(owner.start(), outerRate);
     }
+    if (round.gradients()) {
+      owner.trainer().applyGradient(round, owner.start().parameters());
+    }
     int iteration = owner.start().iteration() + round.iterations();
     owner
         .network()

@@ -13,8 +13,10 @@ import java.util.List;
  * @param epoch the epoch, counted from 1
  * @param firstIteration the first iteration within the epoch, counted from 0
  * @param learningRates the learning rate of each iteration
+ * @param gradients whether it is one large step instead, for which the shards give their gradients
  */
-public record Round(int epoch, long firstIteration, int shardCount, List<Double> learningRates) {
+public record Round(
+    int epoch, long firstIteration, int shardCount, List<Double> learningRates, boolean gradients) {
   public Round {
     learningRates = List.copyOf(learningRates);
     if (epoch < 1 || firstIteration < 0 || learningRates.isEmpty() || shardCount < 1) {

@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.merging.AveragedState;
 import java.io.IOException;
 import java.util.Optional;
@@ -18,6 +19,14 @@ public interface ShardTrainer {
    * @return empty if the training was stopped within the round
    */
   Optional<ShardMetrics> train(Round round, int shard, BooleanSupplier stopped) throws IOException;
+
+  /**
+   * Ends a round of gradients. Each shard leaves its gradient in the place of the trained
+   * parameters, so the network holds their average now.
+   *
+   * @param start the parameters before the round
+   */
+  void applyGradient(Round round, FloatArray start);
 
   /** Returns a view of the network's state, which is valid until the next step. */
   AveragedState averagedState();

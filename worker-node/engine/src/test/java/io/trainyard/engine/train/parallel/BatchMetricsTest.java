@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class BatchMetricsTest {
   /** The owner has 2 items of a batch of 3. */
-  private static final Round ROUND = new Round(1, 0, 2, List.of(0.001));
+  private static final Round ROUND = new Round(1, 0, 2, List.of(0.001), false);
 
   @Test
   void theAccuracyIsThatOfAllShardsByTheirItems() {

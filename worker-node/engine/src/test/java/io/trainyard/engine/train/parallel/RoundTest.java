@@ -11,7 +11,7 @@ class RoundTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
   void shardsHaveEachItemOnce(int shards) {
-    Round round = new Round(1, 0, shards, List.of(0.001));
+    Round round = new Round(1, 0, shards, List.of(0.001), false);
     for (int size = 1; size <= 9; size++) {
       int items = size;
       int[] starts =
