@@ -164,7 +164,7 @@ public final class SimdNetwork {
       }
       if (wholeGradientUpdate != null) {
         wholeGradientUpdate.apply(
-            parameters, buffers.optimizerState(), buffers.gradient(), step, batchSize);
+            parameters, buffers.optimizerState(), buffers.gradient(), step, 1, batchSize);
       }
     });
   }
@@ -193,12 +193,20 @@ public final class SimdNetwork {
     }
   }
 
-  /** Updates the parameters with a {@link #gradient}. The network needs a whole-gradient update. */
+  /**
+   * Updates the parameters with a {@link #gradient}. The network needs a whole-gradient update.
+   *
+   * @param ruleFactor multiplies the rate of the parameters that Muon does not train
+   */
   public void apply(
-      FloatBuffer gradient, int items, OptimizerStep step, FloatBuffer optimizerState) {
+      FloatBuffer gradient,
+      int items,
+      OptimizerStep step,
+      double ruleFactor,
+      FloatBuffer optimizerState) {
     splitter.runAsBusyThread(() ->
         Objects.requireNonNull(wholeGradientUpdate)
-            .apply(parameters, optimizerState, gradient, step, items));
+            .apply(parameters, optimizerState, gradient, step, ruleFactor, items));
   }
 
   private void trainMicroBatch(float[] features, Pass pass, Loss loss, GradientReceiver receiver) {

@@ -142,17 +142,17 @@ final class SimdComputation implements Computation {
 
   /**
    * The step stands for so many batches, and Adam's second moments decay as they would in those.
+   * Steps differ in size, so Adam's bias follows from the batches, and not from the steps.
    */
   void applyGradient(FloatArray sum, int items, double batches, StepSettings settings) {
-    double beta2 = StrictMath.pow(layout.architecture().adamBeta2(), batches);
-    long steps = (long) (network.iteration() / batches);
+    double beta2 = layout.architecture().adamBeta2();
+    long iteration = network.iteration();
+    OptimizerStep step =
+        optimizer.step(
+            settings, StrictMath.pow(beta2, batches), iteration, weightDecay, groups.all());
+    double bias = nextStep(settings).rule().biasCorrection(iteration + Math.round(batches) - 1);
     FloatBuffer state = trainingBuffers().optimizerState();
-    layers()
-        .apply(
-            sum.buffer(),
-            items,
-            optimizer.step(settings, beta2, steps, weightDecay, groups.all()),
-            state);
+    layers().apply(sum.buffer(), items, step, bias / step.rule().biasCorrection(iteration), state);
   }
 
   /** A lack of heap would end the process, so it is ruled out first. */

@@ -40,6 +40,27 @@ class LargeStepTest {
   }
 
   @Test
+  void aLargeStepAfterSmallOnesMovesTheOutputLayerAsFarAsTheyDo() {
+    Network network = Network.initialise(layout, settings);
+    network.setLearningRate(1e-5);
+    Batch batch = RandomBatches.batch(network, ITEMS, 1);
+    for (int step = 0; step < 30; step++) {
+      var _ = network.trainStep(batch);
+    }
+    int bias = (int) network.parameterCount() - 1;
+    float before = network.parameters()[bias];
+    FloatArray sum = FloatArray.zeros(bias + 1);
+    for (int step = 0; step < 25; step++) {
+      var _ = network.addGradient(batch, step, sum);
+    }
+
+    network.applyGradient(sum, 25 * ITEMS);
+
+    // With a steady gradient, a step of Adam is as long as its rate.
+    assertThat(Math.abs(network.parameters()[bias] - before)).isCloseTo(1e-5f, within(1e-6f));
+  }
+
+  @Test
   void aHelperWithoutTheFastPathSendsTheSameGradient() {
     assertThat(twiceTheGradient(Network.withDl4jLayers(layout, settings)))
         .containsExactly(twiceTheGradient(Network.initialise(layout, settings)), within(1e-3f));

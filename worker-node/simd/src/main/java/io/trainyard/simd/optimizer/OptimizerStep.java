@@ -27,6 +27,11 @@ public record OptimizerStep(
         rule, learningRate, iteration, l2, decoupledDecay, groups, batchWeight * factor);
   }
 
+  OptimizerStep withRateTimes(double factor) {
+    return new OptimizerStep(
+        rule, learningRate * factor, iteration, l2, decoupledDecay, groups, batchWeight);
+  }
+
   /**
    * A parameter group: consecutive parameters with the same learning rate. Its optimizer state
    * follows that of the group before it: the first moments, and then for Adam the second moments.

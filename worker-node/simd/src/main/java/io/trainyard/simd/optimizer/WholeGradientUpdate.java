@@ -58,19 +58,25 @@ public final class WholeGradientUpdate {
     }
   }
 
-  /** The gradient is the sum over the batch, at the indexes of the parameters. */
+  /**
+   * The gradient is the sum over the batch, at the indexes of the parameters.
+   *
+   * @param ruleFactor multiplies the rate of the parameters that Muon does not train
+   */
   public void apply(
       FloatBuffer parameters,
       FloatBuffer state,
       FloatBuffer gradient,
       OptimizerStep unclipped,
+      double ruleFactor,
       int batchSize) {
     OptimizerStep step =
         settings.maxNorm > 0
             ? unclipped.scaled(
                 settings.clipFactor(norm(gradient) * unclipped.batchWeight() / batchSize))
             : unclipped;
-    ParameterUpdate rule = new ParameterUpdate(parameters, state, step, batchSize);
+    ParameterUpdate rule =
+        new ParameterUpdate(parameters, state, step.withRateTimes(ruleFactor), batchSize);
     for (ParameterTensor tensor : settings.tensors) {
       if (tensor.update() == ParameterTensor.Update.RULE) {
         splitter.split(
