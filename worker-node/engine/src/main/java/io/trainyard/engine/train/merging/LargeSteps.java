@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.merging;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.model.NetworkLayout;
 
@@ -13,7 +14,9 @@ public final class LargeSteps {
 
   private static final double RATE_POWER = 0.45;
   private static final double ITEMS_PER_ROOT = 4;
-  private static final int MIN_STEPS = 150;
+
+  /** Ten classes need only 160 steps, but a hundred lose two points with so few. */
+  private static final int MIN_STEPS = 230;
 
   /** The rate grows with the batches of a step, and must not explode for a small batch size. */
   private static final int MAX_BATCHES = 40;
@@ -24,11 +27,12 @@ public final class LargeSteps {
   private LargeSteps() {}
 
   /**
-   * Muon learns nearly as much from an item in a large batch as in a small one, and convolutions
-   * compute long enough for each parameter that crosses the link.
+   * On whitened pictures, Muon learns nearly as much from an item in a large batch as in a small
+   * one. The network must also compute long enough for each parameter that crosses the link.
    */
   public static boolean suit(NetworkLayout layout, Hyperparameters settings) {
     return layout.classifiesPictures()
+        && layout.description().has(LayerSpec.Whiten.class)
         && layout.description().multiplyAdds() >= MIN_USES_OF_PARAMETER * layout.parameterCount()
         && layout.muonMultiplyAdds(settings) > 0;
   }

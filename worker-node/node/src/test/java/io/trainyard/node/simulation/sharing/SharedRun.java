@@ -124,7 +124,7 @@ final class SharedRun {
             epochs,
             Map.of(
                 "layers",
-                "conv 6, batchnorm, relu, globalmaxpool",
+                "whiten, relu, conv 6, batchnorm, relu, globalmaxpool",
                 "optimizer",
                 "muon",
                 "schedule",
