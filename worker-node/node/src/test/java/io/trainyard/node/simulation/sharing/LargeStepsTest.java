@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Many computers send the gradients of large steps, in a run with Muon on pictures. */
 @Tag("long")
 class LargeStepsTest {
+  /** The owner first initialises the whitening, which takes so many seconds. */
+  private static final int START = 17;
+
   private final SharedRun run = new SharedRun();
 
   @BeforeEach
@@ -44,7 +47,7 @@ class LargeStepsTest {
   void localStepsGoOnUntilEnoughComputersHelp(int guests, int asked) {
     Guest last = run.addGuests(guests).getLast();
     last.lend(false);
-    run.at(20, () -> last.lend(true));
+    run.at(START + 20, () -> last.lend(true));
 
     TrainingOutcome.Finished end = run.finish();
 
@@ -55,26 +58,29 @@ class LargeStepsTest {
 
   @Test
   void nobodyWaitsForComputersThatAreSlowOrLost() {
+    // In a shorter run, the slow computer's share would be below the smallest batch.
+    run.useMuon(30);
     List<Guest> guests = run.addGuests(11);
     guests.get(3).slowness = 3;
     guests.subList(9, 11).forEach(guest -> guest.lend(false));
-    run.at(12, () -> guests.get(0).lend(false));
-    run.at(13, () -> guests.get(1).replaceProcess());
-    run.at(14, () -> guests.get(2).process.suspend());
-    run.at(20, () -> guests.subList(9, 11).forEach(guest -> guest.lend(true)));
+    run.at(START + 12, () -> guests.get(0).lend(false));
+    run.at(START + 13, () -> guests.get(1).replaceProcess());
+    run.at(START + 14, () -> guests.get(2).process.suspend());
+    run.at(START + 20, () -> guests.subList(9, 11).forEach(guest -> guest.lend(true)));
 
     TrainingOutcome.Finished end = run.finish();
 
-    assertThat(run.speedUp()).isGreaterThan(3.5);
+    assertThat(run.secondsAlone() / (run.seconds - START)).isGreaterThan(3.5);
+    assertThat(run.log).hasSize(2).allMatch(line -> line.endsWith("did not arrive in time"));
     assertThat(end.workers()).extracting(WorkerCountChange::workers).contains(10).endsWith(9);
   }
 
   @Test
   void aPauseDoesNotLengthenTheWaitForALostComputer() {
     List<Guest> guests = run.addGuests(5);
-    run.at(15, () -> run.owner.process.suspend());
-    run.at(15, () -> guests.getFirst().replaceProcess());
-    run.at(615, () -> run.owner.process.resume());
+    run.at(START + 15, () -> run.owner.process.suspend());
+    run.at(START + 15, () -> guests.getFirst().replaceProcess());
+    run.at(START + 615, () -> run.owner.process.resume());
 
     run.finish();
 
@@ -84,7 +90,7 @@ class LargeStepsTest {
   @Test
   void theOwnerGoesOnAloneWhenAllAreLostAtOnce() {
     List<Guest> guests = run.addGuests(5);
-    run.at(15, () -> guests.forEach(Guest::replaceProcess));
+    run.at(START + 15, () -> guests.forEach(Guest::replaceProcess));
 
     assertThat(run.finish().workers())
         .extracting(WorkerCountChange::workers)

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.chart;
+package io.trainyard.desktop.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

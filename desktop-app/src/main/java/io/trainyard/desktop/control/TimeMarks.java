@@ -1,4 +1,4 @@
-package io.trainyard.desktop.chart;
+package io.trainyard.desktop.control;
 
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.LoadHistory;
