@@ -85,7 +85,7 @@ class EmbeddedDocsPictures {
     window.clickNth("#runs-table .table-row-cell .check-box", 0);
     window.clickNth("#runs-table .table-row-cell .check-box", 1);
     window.clickText("Compare");
-    take("compare", "Validation loss", "Learning rate", "calm", "bold");
+    take("compare", "Validation loss", "best at the end", "calm", "bold");
   }
 
   private void network() throws IOException {

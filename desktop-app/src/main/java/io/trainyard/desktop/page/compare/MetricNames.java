@@ -81,7 +81,7 @@ record MetricNames(Translations texts, List<RunView> runs) {
   Optional<RunView> best(String name) {
     RunField last = new RunField.Logged(RunField.Statistic.LAST, name);
     return having(name)
-        .filter(run -> LoggedNames.isHeldOut(name) || LoggedNames.lowerIsBetter(name))
+        .filter(run -> LoggedNames.isQuality(name))
         .filter(run -> last.keyOf(run) != null)
         .min(last.order(last.highestFirst()));
   }

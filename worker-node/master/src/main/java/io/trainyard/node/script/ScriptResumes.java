@@ -199,7 +199,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
             .toList();
     String remedy =
         run.isTracked() || earlier.isEmpty()
-            ? "The earlier points stay stored: metrics(attempt=N) returns them in Python."
+            ? "The earlier points stay stored: choose their attempt on the run's page, or call metrics(attempt=N) in Python."
             : "If that is a mistake, cancel it. `trainyard resume %s --from-attempt %d` goes back."
                 .formatted(run.id(), earlier.getLast().attempt());
     return "The resumed script logs \"%s\" from the beginning, which replaces the earlier curve. %s"
