@@ -120,7 +120,6 @@ final class Dl4jComputation implements Computation {
   @Override
   public StepResult trainStep(Batch batch, StepSettings settings) {
     StepResult result = gradient(batch, settings, network.iteration());
-    groups.setDl4jRate(settings.learningRate());
     update.apply(
         new Dl4jUpdate.Step(
             settings.learningRate(), weightDecay, groups.all(), settings.batchWeight()),
@@ -138,6 +137,8 @@ final class Dl4jComputation implements Computation {
 
   private StepResult gradient(Batch batch, StepSettings settings, long iteration) {
     applyClassWeights(settings.classWeights());
+    // This also makes DL4J allocate its gradient.
+    groups.setDl4jRate(settings.learningRate());
     Score score = iteration % SCORE_INTERVAL == 0 ? target.score(batch, predict(batch)) : null;
     Nd4j.getRandom().setSeed(settings.seed());
     INDArray features = arrays.features(batch);
