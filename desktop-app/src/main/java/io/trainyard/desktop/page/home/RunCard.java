@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.home;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.context.PageContext;
@@ -115,12 +116,13 @@ final class RunCard extends VBox {
     double images =
         run.state() == RunState.RUNNING ? latest(metrics.throughput(), reportedSpeed) : Double.NaN;
     speed.show(Double.isFinite(images) ? formats.integer(Math.round(images)) : LocalFormats.NONE);
-    if (run.script() == null) {
+    ScriptView script = run.script();
+    if (script == null) {
       progress.show(formats.percent(done), caption());
     } else {
       progress.show(formats.integer(metrics.script().step()), texts.get("script.steps"));
       ScriptTexts.mainMetric(run, context.snapshot().goalOf(run))
-          .filter(metric -> !metric.equals(run.script().summary().loss()))
+          .filter(metric -> !metric.equals(script.summary().loss()))
           .ifPresent(this::showMetric);
     }
   }
