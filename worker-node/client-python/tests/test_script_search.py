@@ -41,5 +41,5 @@ def test_a_search_names_the_best_run_of_a_script(cluster, command, tmp_path, mon
 
     assert isinstance(best, trainyard.Run)
     assert config["x"] == "21"
-    trial = next(it for it in search.details()["trials"] if it["runId"] == best.id)
-    assert (trial["value"], trial["codedReason"]["code"]) == (1, "TRIAL_RESUMED")
+    trial = search.trials().query("value == 1").iloc[0]
+    assert trial["reason"].startswith("was resumed later")
