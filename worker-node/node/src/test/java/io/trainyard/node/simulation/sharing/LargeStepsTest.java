@@ -70,7 +70,7 @@ class LargeStepsTest {
 
     TrainingOutcome.Finished end = run.finish();
 
-    assertThat(run.secondsAlone() / (run.seconds - START)).isGreaterThan(3.5);
+    assertThat(run.speedUp()).isGreaterThan(3.5);
     assertThat(run.log).hasSize(2).allMatch(line -> line.endsWith("did not arrive in time"));
     assertThat(end.workers()).extracting(WorkerCountChange::workers).contains(10).endsWith(9);
   }
