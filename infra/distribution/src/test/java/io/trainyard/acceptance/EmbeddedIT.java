@@ -57,14 +57,13 @@ class EmbeddedIT {
         .containsOnlyOnce("Starting the embedded mode")
         .containsOnlyOnce("one worker trains on all cores; `trainyard up`")
         .doesNotContainIgnoringCase("kafka", "cassandra", "redis");
-    assertThat(
-            ProcessHandle.of(home.status().supervisorPid())
-                .orElseThrow()
-                .descendants()
-                .map(ProcessHandle::pid))
-        .containsExactlyInAnyOrderElementsOf(
-            home.status().services().stream().map(ServiceStatus::pid).toList());
     assertThat(names()).containsExactly("master-1", "worker-1");
+    // A new process looks like its parent for a moment.
+    await()
+        .untilAsserted(() ->
+            assertThat(serviceProcesses())
+                .containsExactlyInAnyOrderElementsOf(
+                    home.status().services().stream().map(ServiceStatus::pid).toList()));
   }
 
   @Test
@@ -123,6 +122,16 @@ class EmbeddedIT {
     Stream<String> common =
         Stream.of("train", "mlp", table, "--label", "fruit", "--epochs", "2", "--name", name);
     return home.succeed(Stream.concat(common, Stream.of(more)).toArray(String[]::new));
+  }
+
+  /** Leaves out the system's tools against sleep, which the supervisor starts during a run. */
+  private static List<Long> serviceProcesses() {
+    return ProcessHandle.of(home.status().supervisorPid())
+        .orElseThrow()
+        .descendants()
+        .filter(each -> each.info().command().orElse("").matches(".*(java|-server)"))
+        .map(ProcessHandle::pid)
+        .toList();
   }
 
   private static List<String> names() {
