@@ -90,6 +90,19 @@ class RepositoryTest {
         .allMatch(name -> sources.stream().anyMatch(file -> file.endsWith(fileOf(name))));
   }
 
+  /** Java silently takes the last of two values. */
+  @Test
+  void noPropertiesFileHasAKeyTwice() throws IOException {
+    Pattern key = Pattern.compile("(?m)^([\\w.-]+) ?=");
+    try (Stream<Path> files = Files.walk(ROOT)) {
+      assertThat(files.filter(file -> file.toString().matches(".*/src/main/.*\\.properties")))
+          .isNotEmpty()
+          .allSatisfy(file ->
+              assertThat(key.matcher(read(file)).results().map(match -> match.group(1)))
+                  .doesNotHaveDuplicates());
+    }
+  }
+
   private static Path fileOf(String className) {
     return Path.of(className.replace('.', '/') + ".java");
   }
