@@ -80,6 +80,21 @@ class CompareTableTest {
     assertThat(ScriptRows.repeats(command, comparison.differing())).isFalse();
   }
 
+  @Test
+  void aMetricThatIsNoQualityHasNoBestValue() {
+    List<RunView> runs =
+        Stream.of(2, 3)
+            .map(last ->
+                script("run" + last, "0.1", 0.5, 0.2)
+                    .with(null, Map.of("eval/runtime", new MetricRange(3, last, 1, 4))))
+            .toList();
+    ScriptRows rows = new ScriptRows(new Translations(Language.ENGLISH), runs, List.of());
+
+    assertThat(rows.rows("eval/runtime"))
+        .containsExactly(
+            new ScriptRows.Row("eval/runtime, last", Map.of("run2", 2.0, "run3", 3.0), null));
+  }
+
   private static RunView script(String id, String rate, double last, double lowest) {
     return SampleScripts.run(
             id,
