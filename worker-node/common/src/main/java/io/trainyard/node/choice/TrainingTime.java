@@ -194,8 +194,9 @@ record TrainingTime(
       return SharingGain.TRAINING_EFFICIENCY;
     }
     long runItems = Math.round(items(settings)) * settings.epochs();
-    double steps = (double) runItems / LargeSteps.items(runItems, settings.batchSize());
-    int bytes = QuantizedDelta.bytesFor((int) data.layout(model, settings).parameterCount(), 2);
+    NetworkLayout layout = data.layout(model, settings);
+    double steps = (double) runItems / LargeSteps.items(layout, runItems, settings.batchSize());
+    int bytes = QuantizedDelta.bytesFor((int) layout.parameterCount(), 2);
     double exchange = STEP_LATENCY_SECONDS + 2.0 * helpers * bytes * 8 / 1e6 / free.linkMegabits();
     double speedUp = aloneSeconds / (aloneSeconds / (1 + helpers) + steps * exchange);
     return Math.max(0, speedUp - 1) / helpers;

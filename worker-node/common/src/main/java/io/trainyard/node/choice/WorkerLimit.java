@@ -4,6 +4,7 @@ import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.adaptive.ScalingRules;
 import io.trainyard.engine.train.merging.AveragedState;
+import io.trainyard.engine.train.merging.LargeSteps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +53,15 @@ public record WorkerLimit(int max, boolean fixed) {
       return ONE;
     }
     long maxReplicas = MAX_REPLICATED_PARAMETERS / job.layout().parameterCount();
-    return new WorkerLimit(
-        (int) Math.min(1 + maxReplicas, ScalingRules.of(job).maxWorkers()), false);
+    return new WorkerLimit((int) Math.min(1 + maxReplicas, maxByAccuracy(job)), false);
+  }
+
+  private static int maxByAccuracy(TrainingJob job) {
+    int max = ScalingRules.of(job).maxWorkers();
+    boolean lacksLargeSteps =
+        LargeSteps.areNeeded(job.layout(), job.hyperparameters())
+            && !LargeSteps.suit(job.layout(), job.hyperparameters());
+    return lacksLargeSteps ? Math.min(max, LargeSteps.MIN_COMPUTERS - 1) : max;
   }
 
   /**

@@ -81,7 +81,7 @@ class SharingGainTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 7", "3, 7", "4, 8", "5, 9", "10, 9"})
+  @CsvSource({"1, 7", "2, 7", "3, 9", "4, 9", "10, 9"})
   void manyFreeComputersGetTheSettingsOfMoreEpochs(int computers, int epochs) {
     cluster.free = free(computers);
 

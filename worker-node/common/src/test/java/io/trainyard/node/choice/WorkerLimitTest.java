@@ -63,6 +63,21 @@ class WorkerLimitTest {
     assertThat(WorkerLimit.of(null, large)).isEqualTo(new WorkerLimit(3, false));
   }
 
+  @ParameterizedTest
+  @CsvSource({"muon, globalmaxpool, true", "muon, dense 128, false", "adam, dense 128, true"})
+  void aCnnWithMuonHasMoreThanTwoWorkersOnlyIfItCanTakeLargeSteps(
+      String optimizer, String lastLayer, boolean many) {
+    String layers = "conv 16, relu, maxpool 2, conv 32, relu, " + lastLayer;
+    Hyperparameters settings =
+        new Hyperparameters(10, 128, 0.001, 5, Map.of("layers", layers, "optimizer", optimizer));
+    NetworkLayout layout = NetworkLayout.of(ModelType.CNN, ItemShape.of(32, 32, 3), 3, settings);
+
+    TrainingJob job =
+        TrainingJob.of(layout, settings, new Items(48_000), new Items(1), new Items(1));
+
+    assertThat(WorkerLimit.of(null, job).max()).isBetween(many ? 5 : 2, many ? 64 : 2);
+  }
+
   private static TrainingJob job(long items, int batch) {
     return job(items, batch, 4);
   }

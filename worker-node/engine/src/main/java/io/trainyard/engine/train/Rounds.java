@@ -104,10 +104,9 @@ final class Rounds implements AutoCloseable {
 
   /** A large step starts from the parameters before its round, so they must be initialised. */
   private boolean takesLargeStep(int shards) {
-    return shards >= LargeSteps.MIN_COMPUTERS
-        && network.isFast()
+    return network.isFast()
         && !network.needsInitFromData()
-        && LargeSteps.suit(job.layout(), job.hyperparameters());
+        && LargeSteps.suitFixedWorkers(job.layout(), job.hyperparameters(), shards);
   }
 
   /** Chooses the iterations of the next round, and the learning rate of each. */

@@ -3,11 +3,11 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;
+import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
-import io.trainyard.data.item.SplitData;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.picture.PictureFolderReader;
 import io.trainyard.data.staging.DatasetFile;
@@ -26,15 +26,19 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /** A dataset from local files, split as an upload is. */
-record BenchmarkDataset(
-    ItemShape shape, int classes, SplitData training, SplitData validation, SplitData test) {
+public record BenchmarkDataset(
+    ItemShape shape,
+    int classes,
+    InMemorySplitData training,
+    InMemorySplitData validation,
+    InMemorySplitData test) {
   private static final StagingLimits LIMITS = new StagingLimits(Long.MAX_VALUE, () -> {});
 
   /**
    * @param source a folder with IDX files that are named like those of MNIST, a zip file or folder
    *     with a folder of pictures for each class, or {@code TABLE=LABEL}
    */
-  static BenchmarkDataset read(String source) throws IOException {
+  public static BenchmarkDataset read(String source) throws IOException {
     Path staging = Files.createTempDirectory("benchmark-dataset");
     staging.toFile().deleteOnExit();
     try (ParsedDataset parsed = parse(source, staging)) {

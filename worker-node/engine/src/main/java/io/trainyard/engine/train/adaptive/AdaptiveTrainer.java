@@ -189,24 +189,39 @@ public final class AdaptiveTrainer implements AutoCloseable {
     }
     network.restoreParameters(server.parameters());
     Pace.TaskSize size = helpers.ownTaskSize();
-    LocalTask task = server.newTask(helpers.ownItems(size.items()), size, 0);
+    boolean selects = job.training() instanceof ItemSelector;
+    int items = selects ? size.items() : batchSize;
     FloatArray gradient = server.gradient().scratch();
     double busyBefore = batchTrainer.busySeconds();
-    ShardMetrics metrics = taskTrainer().addGradients(task, gradient, () -> false).orElseThrow();
-    var report = new Pace.Report(size.items(), nanosSince(busyBefore), servingNanos);
-    servingNanos = 0;
-    if (size.items() == batchSize) {
-      helpers.wholeBatchTrained(report.busyNanos(), /* shared= */ true);
+    Optional<ShardMetrics> metrics =
+        selects
+            ? taskTrainer()
+                .addGradients(server.newTask(helpers.ownItems(items), size, 0), gradient, stopped)
+            : batchTrainer.addGradient(
+                tracker.epochsDone() + 1, nextWholeBatch(), gradient, stopped);
+    if (metrics.isEmpty()) {
+      return false;
     }
-    var _ =
-        helpers.ownTaskDone(
-            new AdaptiveHelpers.OwnResult(
-                report, metrics.meanLoss(), gradient.norm() / size.items()));
-    server.gradient().add(gradient, size.items(), metrics);
-    // The running statistics have moved.
-    server.parameters().set(network.liveState().parameters());
+    mergeGradient(
+        gradient, new Pace.Report(items, nanosSince(busyBefore), servingNanos), metrics.get());
+    servingNanos = 0;
     serve();
     return true;
+  }
+
+  private void mergeGradient(FloatArray gradient, Pace.Report report, ShardMetrics metrics) {
+    if (report.items() == batchSize) {
+      helpers.wholeBatchTrained(report.busyNanos(), /* shared= */ true);
+    }
+    double norm = gradient.norm() / report.items();
+    var _ = helpers.ownTaskDone(new AdaptiveHelpers.OwnResult(report, metrics.meanLoss(), norm));
+    server.gradient().add(gradient, report.items(), metrics);
+    // The running statistics have moved.
+    server.parameters().set(network.liveState().parameters());
+  }
+
+  private long nextWholeBatch() {
+    return ownIteration++ % (job.training().items() / batchSize);
   }
 
   private FloatArray startTask() {
@@ -244,7 +259,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
       }
-      long first = ownIteration++ % (job.training().items() / batchSize);
+      long first = nextWholeBatch();
       Round batch = new Round(tracker.epochsDone() + 1, first, 1, List.of(rates.get(i)), false);
       double busyBefore = batchTrainer.busySeconds();
       ShardMetrics trained = batchTrainer.train(batch, 0, () -> false).orElseThrow();

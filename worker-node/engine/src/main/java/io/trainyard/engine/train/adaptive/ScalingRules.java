@@ -17,7 +17,12 @@ import io.trainyard.engine.train.merging.LargeSteps;
  * @param runItems the items of all epochs
  */
 public record ScalingRules(
-    int batchSize, int minStepItems, Steps steps, long epochItems, long runItems) {
+    int batchSize,
+    int minStepItems,
+    int largeStepItems,
+    Steps steps,
+    long epochItems,
+    long runItems) {
   /**
    * How the steps of a kind of training scale. Each worker pays for a whole optimizer step, so
    * steps shrink slower than the number of workers grows. Each worker then makes fewer steps than
@@ -81,6 +86,7 @@ public record ScalingRules(
     return new ScalingRules(
         batchSize,
         Math.min(batchSize, minItems),
+        LargeSteps.items(layout, items * settings.epochs(), batchSize),
         Steps.of(layout, settings),
         items,
         items * settings.epochs());
@@ -90,10 +96,6 @@ public record ScalingRules(
   double stepItems(double workers) {
     double items = steps.itemsFactor * batchSize / Math.pow(workers, steps.itemsPower);
     return Math.max(minStepItems, Math.min(batchSize, items));
-  }
-
-  public int largeStepItems() {
-    return LargeSteps.items(runItems, batchSize);
   }
 
   double rateFactor(double workers) {

@@ -23,8 +23,8 @@ public final class GradientSum {
     sum.clear();
   }
 
-  public void add(QuantizedDelta gradient, int items, ShardMetrics metrics) {
-    gradient.addTo(sum, 1);
+  public void add(QuantizedDelta gradient, double weight, int items, ShardMetrics metrics) {
+    gradient.addTo(sum, (float) weight);
     shares.add(new Share(items, metrics));
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.engine.train.merging;
 
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.model.NetworkLayout;
 
 /**
@@ -9,14 +10,18 @@ import io.trainyard.engine.model.NetworkLayout;
  * the same parameters. docs/decisions/0043-adaptive-shares.md has the measurements.
  */
 public final class LargeSteps {
-  /** With fewer computers, local steps lose little accuracy, and nobody waits for the link. */
-  public static final int MIN_COMPUTERS = 5;
+  /** Two computers lose little accuracy with local steps, and neither waits for the link. */
+  public static final int MIN_COMPUTERS = 3;
 
+  private static final int MIN_FIXED_WORKERS = 5;
   private static final double RATE_POWER = 0.45;
   private static final double ITEMS_PER_ROOT = 4;
 
   /** Ten classes need only 160 steps, but a hundred lose two points with so few. */
-  private static final int MIN_STEPS = 230;
+  private static final int MIN_STEPS_WITH_WHITENING = 230;
+
+  /** From pictures that are not whitened, Muon learns less in a large batch. */
+  private static final int MIN_STEPS = 700;
 
   /** The rate grows with the batches of a step, and must not explode for a small batch size. */
   private static final int MAX_BATCHES = 40;
@@ -27,21 +32,39 @@ public final class LargeSteps {
   private LargeSteps() {}
 
   /**
-   * On whitened pictures, Muon learns nearly as much from an item in a large batch as in a small
-   * one. The network must also compute long enough for each parameter that crosses the link.
+   * With local steps on {@link #MIN_COMPUTERS} or more, a CNN that Muon trains on pictures ends
+   * points behind one computer, and further epochs hardly help.
    */
-  public static boolean suit(NetworkLayout layout, Hyperparameters settings) {
-    return layout.classifiesPictures()
-        && layout.description().has(LayerSpec.Whiten.class)
-        && layout.description().multiplyAdds() >= MIN_USES_OF_PARAMETER * layout.parameterCount()
+  public static boolean areNeeded(NetworkLayout layout, Hyperparameters settings) {
+    return layout.model() == ModelType.CNN
+        && layout.itemShape().pictureChannels() > 0
         && layout.muonMultiplyAdds(settings) > 0;
   }
 
-  /** A longer run gets both more steps and larger ones. */
-  public static int items(long runItems, int batchSize) {
-    double items =
-        Math.min(ITEMS_PER_ROOT * Math.sqrt((double) runItems), (double) runItems / MIN_STEPS);
+  /** The network must also compute long enough for each parameter that crosses the link. */
+  public static boolean suit(NetworkLayout layout, Hyperparameters settings) {
+    return areNeeded(layout, settings)
+        && layout.description().multiplyAdds() >= MIN_USES_OF_PARAMETER * layout.parameterCount();
+  }
+
+  /**
+   * With {@code --workers}, a step is a round, however few steps the run then has. That is better
+   * than local steps only for many workers and whitened pictures.
+   */
+  public static boolean suitFixedWorkers(
+      NetworkLayout layout, Hyperparameters settings, int workers) {
+    return workers >= MIN_FIXED_WORKERS && whitens(layout) && suit(layout, settings);
+  }
+
+  /** Returns the items of a step. A longer run gets both more steps and larger ones. */
+  public static int items(NetworkLayout layout, long runItems, int batchSize) {
+    double minSteps = whitens(layout) ? MIN_STEPS_WITH_WHITENING : MIN_STEPS;
+    double items = Math.min(ITEMS_PER_ROOT * Math.sqrt((double) runItems), runItems / minSteps);
     return (int) Math.clamp(items, batchSize, (double) MAX_BATCHES * batchSize);
+  }
+
+  private static boolean whitens(NetworkLayout layout) {
+    return layout.description().has(LayerSpec.Whiten.class);
   }
 
   /** Multiplies the learning rate. {@link StrictMath} gives the same bits on every computer. */

@@ -157,6 +157,19 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     }
   }
 
+  /** Adds the gradient of a whole batch in the epoch's order to the sum; empty if stopped. */
+  public Optional<ShardMetrics> addGradient(
+      int wantedEpoch, long iteration, FloatArray sum, BooleanSupplier stopped) throws IOException {
+    Optional<BatchLoader> items = seek(wantedEpoch, iteration * batchSize, stopped);
+    if (items.isEmpty()) {
+      return Optional.empty();
+    }
+    Batch loaded = loadBatch(items.get(), batch.capacity());
+    long place = epoch * training.items() + position;
+    double loss = timer.time(TrainingPhase.TRAIN, () -> network.addGradient(loaded, place, sum));
+    return Optional.of(ShardMetrics.ofLosses(new double[1]).with(0, loss, network.trainingScore()));
+  }
+
   @Override
   public void applyGradient(Round round, FloatArray start) {
     double batches = (double) itemsOf(round) / batchSize;

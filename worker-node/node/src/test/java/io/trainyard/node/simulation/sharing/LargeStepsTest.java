@@ -1,5 +1,6 @@
 package io.trainyard.node.simulation.sharing;
 
+import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.WorkerCountChange;
@@ -43,7 +44,7 @@ class LargeStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 0", "4, 4"})
+  @CsvSource({"1, 0", "2, 2"})
   void localStepsGoOnUntilEnoughComputersHelp(int guests, int asked) {
     Guest last = run.addGuests(guests).getLast();
     last.lend(false);
@@ -53,6 +54,21 @@ class LargeStepsTest {
 
     assertThat(run.check.gradients).hasSize(asked);
     assertThat(end.workers()).extracting(WorkerCountChange::workers).endsWith(1 + guests);
+    assertThat(run.log).isEmpty();
+  }
+
+  @Test
+  void aStreamedDatasetAndANetworkWithoutWhiteningTakeLargeStepsToo() {
+    run.streams = true;
+    run.settings = run.settings.with(LAYERS, "conv 6, batchnorm, relu, globalmaxpool");
+    run.addGuests(3);
+
+    TrainingOutcome.Finished end = run.finish();
+
+    assertThat(run.check.gradients).hasSize(3);
+    assertThat(run.workOf(run.owner).share()).isBetween(0.15, 0.7);
+    assertThat(run.countedItems).isEqualTo(end.epochs() * run.training.items());
+    assertThat(run.samples).as("statistics of the layers").hasSizeGreaterThan(2);
     assertThat(run.log).isEmpty();
   }
 

@@ -13,6 +13,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.BenchmarkDataset;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.HyperparameterRequest;
 import io.trainyard.engine.train.RunningTraining;
@@ -86,6 +87,8 @@ final class SharedRun {
   double seconds;
 
   private ModelType model = ModelType.MLP;
+  private ItemShape shape = Examples.SHAPE;
+  private int classes = Examples.CLASSES;
   private int attempt;
   private @Nullable HelperPredictions predictions;
   private @Nullable TrainingSnapshot checkpoint;
@@ -116,6 +119,7 @@ final class SharedRun {
   /** Makes the items tiny pictures, which a convolution learns with Muon. */
   void useMuon(int epochs) {
     model = ModelType.CNN;
+    shape = Examples.PICTURE;
     training = Examples.pictures((int) training.items(), PART_SIZE);
     validation = Examples.pictures(200, PART_SIZE);
     test = Examples.pictures(500, PART_SIZE);
@@ -131,9 +135,18 @@ final class SharedRun {
                 "linear"));
   }
 
+  void use(BenchmarkDataset data, TrainingSpec spec) {
+    model = spec.model();
+    settings = spec.hyperparameters();
+    shape = data.shape();
+    classes = data.classes();
+    training = data.training();
+    validation = data.validation();
+    test = data.test();
+  }
+
   NetworkLayout layout() {
-    ItemShape shape = model == ModelType.CNN ? Examples.PICTURE : Examples.SHAPE;
-    return NetworkLayout.of(model, shape, Examples.CLASSES, settings);
+    return NetworkLayout.of(model, shape, classes, settings);
   }
 
   Optional<RunToHelp> toHelp() {

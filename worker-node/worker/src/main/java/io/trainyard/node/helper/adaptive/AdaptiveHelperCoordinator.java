@@ -1,7 +1,6 @@
 package io.trainyard.node.helper.adaptive;
 
 import io.trainyard.contract.run.RunWorkers;
-import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.parts.PartSpan;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.KnownPredictions;
@@ -113,11 +112,9 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
         : (int) roster.all().stream().filter(RecruitedHelper::hasReplica).count();
   }
 
-  /** Of a streamed dataset, the owner can read only whole batches in their order. */
   private boolean suitsLargeSteps(ParameterServer server) {
     long ready = roster.all().stream().filter(each -> !each.holding().parts().isEmpty()).count();
     return 1 + ready >= LargeSteps.MIN_COMPUTERS
-        && job.training() instanceof ItemSelector
         && server.canStep()
         && LargeSteps.suit(job.layout(), job.hyperparameters());
   }
@@ -193,7 +190,9 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     if (step == null) {
       server.merge(delta, weight, task.items(), result.metrics());
     } else if (counts) {
-      server.gradient().add(delta, task.items(), result.metrics());
+      server
+          .gradient()
+          .add(delta, check.weightOf(delta, task.items()), task.items(), result.metrics());
     }
     gains.addResult(worker, counts ? task.items() : 0);
     helper.megabits().ifPresent(megabits -> ledger.setBandwidth(worker, megabits));

@@ -25,6 +25,11 @@ final class ResultCheck {
 
   private static final double MAX_DELTA_RATIO = 10;
 
+  /**
+   * The owner's batches are smaller than a helper's task, so their gradients are the larger ones.
+   */
+  private static final double MAX_GRADIENT_RATIO = 3;
+
   /** This is below 1, because a delta that sets all parameters to zero has exactly their norm. */
   private static final double MAX_FRACTION_OF_NORM = 0.75;
 
@@ -72,6 +77,15 @@ final class ResultCheck {
     return isTooLarge(norm, shared)
         ? Optional.of(HelperReleaseReason.LARGE_CHANGE)
         : Optional.empty();
+  }
+
+  /**
+   * Returns the weight of an accepted gradient, which clips it. Rejecting it would be too strict,
+   * because near a loss of zero one hard item makes a healthy gradient many times as large.
+   */
+  double weightOf(QuantizedDelta gradient, int items) {
+    double limit = MAX_GRADIENT_RATIO * largest(AdaptiveHelpers.OwnResult::deltaNorm) * items;
+    return own.isEmpty() || gradient.norm() <= limit ? 1 : limit / gradient.norm();
   }
 
   /**

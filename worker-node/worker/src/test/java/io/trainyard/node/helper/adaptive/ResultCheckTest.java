@@ -1,6 +1,7 @@
 package io.trainyard.node.helper.adaptive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.data.item.parts.PartSpan;
 import io.trainyard.engine.archive.FloatArray;
@@ -72,6 +73,15 @@ class ResultCheckTest {
     assertThat(reason(512, new QuantizedDelta(new byte[0]), 1))
         .isEqualTo(HelperReleaseReason.INCOMPLETE);
     assertThat(reason(512, delta(1), 1, 1)).isEqualTo(HelperReleaseReason.INCOMPLETE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "2, 1", "5, 1", "24, 0.25"})
+  void aGradientFarLargerThanTheOwnersIsClipped(float normOfOneItem, double weight) {
+    check.expectGradients();
+    addOwn(1, 2);
+
+    assertThat(check.weightOf(delta(100 * normOfOneItem), 100)).isCloseTo(weight, within(0.01));
   }
 
   private void addOwn(double loss, double distance) {
