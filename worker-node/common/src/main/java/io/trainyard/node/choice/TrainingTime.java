@@ -193,9 +193,9 @@ record TrainingTime(
     if (!takesLargeSteps(model, settings, 1 + helpers)) {
       return SharingGain.TRAINING_EFFICIENCY;
     }
-    long runItems = Math.round(items(settings)) * settings.epochs();
+    long items = Math.round(items(settings));
     NetworkLayout layout = data.layout(model, settings);
-    double steps = (double) runItems / LargeSteps.items(layout, runItems, settings.batchSize());
+    double steps = (double) items * settings.epochs() / LargeSteps.items(layout, settings, items);
     int bytes = QuantizedDelta.bytesFor((int) layout.parameterCount(), 2);
     double exchange = STEP_LATENCY_SECONDS + 2.0 * helpers * bytes * 8 / 1e6 / free.linkMegabits();
     double speedUp = aloneSeconds / (aloneSeconds / (1 + helpers) + steps * exchange);

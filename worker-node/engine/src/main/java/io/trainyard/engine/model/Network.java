@@ -206,13 +206,12 @@ public final class Network implements TrainableNetwork {
     return lossOf(computation.addGradient(batch, settings(position, 1, 1), sum));
   }
 
-  /**
-   * Takes one large step on the fast path, with the gradient of so many items. It counts no
-   * iteration.
-   */
+  /** Takes a large step on the fast path. Less than a batch has less {@link #batchWeight}. */
   public void applyGradient(FloatArray sum, int items) {
-    double batches = Math.max(1, (double) items / hyperparameters.batchSize());
-    ((SimdComputation) computation).applyGradient(sum, items, batches, settings(iteration(), 1, 1));
+    double batches = (double) items / hyperparameters.batchSize();
+    // Such a step counts no iteration.
+    var step = settings(iteration(), 1, Math.min(1, batches));
+    ((SimdComputation) computation).applyGradient(sum, items, Math.max(1, batches), step);
   }
 
   private Computation.StepSettings settings(long position, double shardsPerBatch, double weight) {

@@ -2,12 +2,15 @@ package io.trainyard.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.train.merging.LargeSteps;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +61,29 @@ class LargeStepTest {
 
     // With a steady gradient, a step of Adam is as long as its rate.
     assertThat(Math.abs(network.parameters()[bias] - before)).isCloseTo(1e-5f, within(1e-6f));
+  }
+
+  @Test
+  void aStepOfOneItemLeavesAsLittleMomentumAsThatItemWouldInABatch() {
+    assertThat(momentumOfOneItem(1))
+        .isPositive()
+        .isCloseTo(momentumOfOneItem(ITEMS), withinPercentage(1));
+  }
+
+  private double momentumOfOneItem(int itemsOfStep) {
+    Network network = Network.initialise(layout, settings);
+    FloatArray sum = FloatArray.zeros((int) network.parameterCount());
+    var _ = network.addGradient(RandomBatches.batch(network, 1, 1), 0, sum);
+    network.applyGradient(sum, itemsOfStep);
+    return network.liveState().optimizerState().norm();
+  }
+
+  @Test
+  void aRunKeepsItsLeastNumberOfStepsEvenIfItStopsEarly() {
+    Hyperparameters patient = settings.withEpochs(100).with(HyperparameterCatalog.PATIENCE, 2L);
+
+    assertThat(LargeSteps.items(layout, settings.withEpochs(6), 7_000)).isEqualTo(60);
+    assertThat(LargeSteps.items(layout, patient, 7_000)).isEqualTo(60);
   }
 
   @Test

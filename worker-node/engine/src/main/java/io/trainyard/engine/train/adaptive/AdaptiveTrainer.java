@@ -189,16 +189,14 @@ public final class AdaptiveTrainer implements AutoCloseable {
     }
     network.restoreParameters(server.parameters());
     Pace.TaskSize size = helpers.ownTaskSize();
-    boolean selects = job.training() instanceof ItemSelector;
-    int items = selects ? size.items() : batchSize;
+    int items = size.items();
     FloatArray gradient = server.gradient().scratch();
     double busyBefore = batchTrainer.busySeconds();
     Optional<ShardMetrics> metrics =
-        selects
+        job.training() instanceof ItemSelector
             ? taskTrainer()
                 .addGradients(server.newTask(helpers.ownItems(items), size, 0), gradient, stopped)
-            : batchTrainer.addGradient(
-                tracker.epochsDone() + 1, nextWholeBatch(), gradient, stopped);
+            : batchTrainer.addGradient(tracker.epochsDone() + 1, items, gradient, stopped);
     if (metrics.isEmpty()) {
       return false;
     }
@@ -218,10 +216,6 @@ public final class AdaptiveTrainer implements AutoCloseable {
     server.gradient().add(gradient, report.items(), metrics);
     // The running statistics have moved.
     server.parameters().set(network.liveState().parameters());
-  }
-
-  private long nextWholeBatch() {
-    return ownIteration++ % (job.training().items() / batchSize);
   }
 
   private FloatArray startTask() {
@@ -259,7 +253,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
       }
-      long first = nextWholeBatch();
+      long first = ownIteration++ % (job.training().items() / batchSize);
       Round batch = new Round(tracker.epochsDone() + 1, first, 1, List.of(rates.get(i)), false);
       double busyBefore = batchTrainer.busySeconds();
       ShardMetrics trained = batchTrainer.train(batch, 0, () -> false).orElseThrow();

@@ -86,7 +86,7 @@ public record ScalingRules(
     return new ScalingRules(
         batchSize,
         Math.min(batchSize, minItems),
-        LargeSteps.items(layout, items * settings.epochs(), batchSize),
+        LargeSteps.items(layout, settings, items),
         Steps.of(layout, settings),
         items,
         items * settings.epochs());

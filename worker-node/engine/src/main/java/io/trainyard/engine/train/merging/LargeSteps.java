@@ -1,6 +1,7 @@
 package io.trainyard.engine.train.merging;
 
 import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.model.NetworkLayout;
@@ -29,6 +30,9 @@ public final class LargeSteps {
   /** The default networks use each parameter 60 to 90 times for an item. */
   private static final int MIN_USES_OF_PARAMETER = 30;
 
+  /** A run that stops early may last only so many times its patience. */
+  private static final int PATIENCES = 3;
+
   private LargeSteps() {}
 
   /**
@@ -41,7 +45,7 @@ public final class LargeSteps {
         && layout.muonMultiplyAdds(settings) > 0;
   }
 
-  /** The network must also compute long enough for each parameter that crosses the link. */
+  /** They pay only if the network computes long enough for each parameter that crosses the link. */
   public static boolean suit(NetworkLayout layout, Hyperparameters settings) {
     return areNeeded(layout, settings)
         && layout.description().multiplyAdds() >= MIN_USES_OF_PARAMETER * layout.parameterCount();
@@ -57,7 +61,12 @@ public final class LargeSteps {
   }
 
   /** Returns the items of a step. A longer run gets both more steps and larger ones. */
-  public static int items(NetworkLayout layout, long runItems, int batchSize) {
+  public static int items(NetworkLayout layout, Hyperparameters settings, long epochItems) {
+    long patience = settings.get(HyperparameterCatalog.PATIENCE, layout.model());
+    long epochs =
+        patience == 0 ? settings.epochs() : Math.min(settings.epochs(), PATIENCES * patience);
+    long runItems = epochs * epochItems;
+    int batchSize = (int) Math.min(settings.batchSize(), epochItems);
     double minSteps = whitens(layout) ? MIN_STEPS_WITH_WHITENING : MIN_STEPS;
     double items = Math.min(ITEMS_PER_ROOT * Math.sqrt((double) runItems), runItems / minSteps);
     return (int) Math.clamp(items, batchSize, (double) MAX_BATCHES * batchSize);

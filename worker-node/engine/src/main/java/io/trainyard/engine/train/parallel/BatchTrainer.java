@@ -157,14 +157,15 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     }
   }
 
-  /** Adds the gradient of a whole batch in the epoch's order to the sum; empty if stopped. */
+  /** Adds the gradient of the next items in the epoch's order to the sum; empty if stopped. */
   public Optional<ShardMetrics> addGradient(
-      int wantedEpoch, long iteration, FloatArray sum, BooleanSupplier stopped) throws IOException {
-    Optional<BatchLoader> items = seek(wantedEpoch, iteration * batchSize, stopped);
+      int wantedEpoch, int count, FloatArray sum, BooleanSupplier stopped) throws IOException {
+    boolean goesOn = epoch == wantedEpoch && position + count <= training.items();
+    Optional<BatchLoader> items = seek(wantedEpoch, goesOn ? position : 0, stopped);
     if (items.isEmpty()) {
       return Optional.empty();
     }
-    Batch loaded = loadBatch(items.get(), batch.capacity());
+    Batch loaded = loadBatch(items.get(), count);
     long place = epoch * training.items() + position;
     double loss = timer.time(TrainingPhase.TRAIN, () -> network.addGradient(loaded, place, sum));
     return Optional.of(ShardMetrics.ofLosses(new double[1]).with(0, loss, network.trainingScore()));

@@ -115,7 +115,6 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   private boolean suitsLargeSteps(ParameterServer server) {
     long ready = roster.all().stream().filter(each -> !each.holding().parts().isEmpty()).count();
     return 1 + ready >= LargeSteps.MIN_COMPUTERS
-        && server.canStep()
         && LargeSteps.suit(job.layout(), job.hyperparameters());
   }
 
@@ -156,6 +155,9 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
 
   private void handle(MessageEnvelope envelope, ParameterServer server) {
     if (envelope.message() instanceof HelperMessage.Available offer) {
+      if (!server.canStep() && LargeSteps.areNeeded(job.layout(), job.hyperparameters())) {
+        roster.limitTo(LargeSteps.MIN_COMPUTERS - 2);
+      }
       roster
           .accept(offer, nanoTime.getAsLong())
           .filter(helper -> helper.openTasks() == 0)

@@ -25,7 +25,6 @@ final class AdaptiveHelperRoster {
   private static final long SILENCE_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final HelpersConnection connection;
-  private final int maxHelpers;
   private final WorkLedger ledger;
   private final Consumer<String> onRemoval;
   private final Map<String, RecruitedHelper> helpers = new TreeMap<>();
@@ -34,12 +33,19 @@ final class AdaptiveHelperRoster {
   /** The workers that were told to fetch data, and so must be told to free it. */
   private final Set<String> invited = new HashSet<>();
 
+  private int maxHelpers;
+
   AdaptiveHelperRoster(
       HelpersConnection connection, int maxHelpers, WorkLedger ledger, Consumer<String> onRemoval) {
     this.connection = connection;
     this.maxHelpers = maxHelpers;
     this.ledger = ledger;
     this.onRemoval = onRemoval;
+  }
+
+  /** Admits no more than so many from now on. */
+  void limitTo(int count) {
+    maxHelpers = Math.min(maxHelpers, count);
   }
 
   List<RecruitedHelper> all() {

@@ -25,9 +25,6 @@ final class ResultCheck {
 
   private static final double MAX_DELTA_RATIO = 10;
 
-  /**
-   * The owner's batches are smaller than a helper's task, so their gradients are the larger ones.
-   */
   private static final double MAX_GRADIENT_RATIO = 3;
 
   /** This is below 1, because a delta that sets all parameters to zero has exactly their norm. */
@@ -84,7 +81,11 @@ final class ResultCheck {
    * because near a loss of zero one hard item makes a healthy gradient many times as large.
    */
   double weightOf(QuantizedDelta gradient, int items) {
-    double limit = MAX_GRADIENT_RATIO * largest(AdaptiveHelpers.OwnResult::deltaNorm) * items;
+    // The mean of fewer items than the owner's is noisier, and so larger.
+    double usual =
+        largest(each ->
+            each.deltaNorm() * Math.sqrt(Math.max(1, (double) each.report().items() / items)));
+    double limit = MAX_GRADIENT_RATIO * usual * items;
     return own.isEmpty() || gradient.norm() <= limit ? 1 : limit / gradient.norm();
   }
 

@@ -76,12 +76,12 @@ class ResultCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 1", "2, 1", "5, 1", "24, 0.25"})
-  void aGradientFarLargerThanTheOwnersIsClipped(float normOfOneItem, double weight) {
+  @CsvSource({"512, 0, 1", "512, 5, 1", "512, 24, 0.25", "128, 11, 1", "128, 24, 0.5"})
+  void aGradientFarLargerThanTheOwnersIsClipped(int items, float normOfOneItem, double weight) {
     check.expectGradients();
     addOwn(1, 2);
 
-    assertThat(check.weightOf(delta(100 * normOfOneItem), 100)).isCloseTo(weight, within(0.01));
+    assertThat(check.weightOf(delta(items * normOfOneItem), items)).isCloseTo(weight, within(0.01));
   }
 
   private void addOwn(double loss, double distance) {
