@@ -143,7 +143,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- The tests of the node use the same weights. -->
+            <!-- The tests of the node use the same weights and datasets. -->
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
               <execution>
@@ -153,6 +153,8 @@
                 <configuration>
                   <includes>
                     <include>**/PublishedWeights*.class</include>
+                    <include>**/BenchmarkDataset.class</include>
+                    <include>**/ChunkedSplits.class</include>
                   </includes>
                 </configuration>
               </execution>
