@@ -1,4 +1,4 @@
-"""Prints the curve of speedup.py's results.jsonl files as a table, and draws it."""
+"""Prints speedup.py's results.jsonl files as a table, and draws them."""
 
 import argparse
 import json
@@ -9,11 +9,8 @@ from statistics import median
 
 from speedup_options import LINKS
 
-WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM = 640, 315, 40, 580, 50, 255
-STYLE = (
-    "text{font:13px sans-serif;fill:#333;text-anchor:middle}line{stroke:#ddd}"
-    "polyline{fill:none;stroke:#2563eb;stroke-width:2}circle{fill:#2563eb}"
-)
+WIDTH, LEFT, LONGEST_BAR, TOP, ROW = 680, 110, 390, 42, 34
+STYLE = "text{font:14px sans-serif;fill:#222}.bar{fill:#2563eb}"
 
 
 @dataclass(frozen=True)
@@ -64,34 +61,30 @@ def table(points: list[Point]) -> str:
 
 
 def picture(points: list[Point]) -> str:
-    """The speed-up over the number of computers, for one case."""
-    sizes, gains = [each.computers for each in points], [speed_up(p, points) or 0 for p in points]
-    if len(set(sizes)) != len(sizes) or len(sizes) < 2 or not all(gains):
-        raise ValueError("a picture needs one case, each size once, and the time of one computer")
-    top = int(max(gains)) + 1
-    xs = [LEFT + 30 + (RIGHT - LEFT - 30) * (size - 1) / (max(sizes) - 1) for size in sizes]
-    ys = [BOTTOM - (BOTTOM - TOP) * gain / top for gain in gains]
+    """A bar with the time and the accuracy for each number of computers, in one set-up."""
+    links = {point.link for point in points if point.computers > 1}
+    if len(links) != 1 or len({point.case for point in points}) != 1:
+        raise ValueError("a picture needs one case, and several computers on one link")
+    megabits = LINKS[links.pop()]
+    link = f"{megabits} Mbit/s" if megabits else "a cable"
     parts = [f'<style>{STYLE}</style><rect width="100%" height="100%" fill="#fff"/>']
-    parts.append(_text(WIDTH / 2, 22, "Speed-up, with the time to the verdict and the accuracy"))
-    for gain in range(top + 1):
-        y = BOTTOM - (BOTTOM - TOP) * gain / top
-        parts.append(f'<line x1="{LEFT}" x2="{WIDTH - 20}" y1="{y:.0f}" y2="{y:.0f}"/>')
-        parts.append(_text(LEFT - 15, y + 4, str(gain)))
-    corners = " ".join(f"{x:.0f},{y:.0f}" for x, y in zip(xs, ys, strict=True))
-    parts.append(f'<polyline points="{corners}"/>')
-    for point, x, y in zip(points, xs, ys, strict=True):
-        parts.append(f'<circle cx="{x:.0f}" cy="{y:.0f}" r="4"/>')
-        parts += [_text(x - 6, y - 28, point.label), _text(x - 6, y - 13, point.percent)]
-        parts.append(_text(x, BOTTOM + 18, str(point.computers)))
-        if megabits := LINKS.get(point.link):
-            parts.append(_text(x, BOTTOM + 34, f"{megabits} Mbit/s"))
-    parts.append(_text(WIDTH / 2, HEIGHT - 8, "computers"))
-    size = f'width="{WIDTH}" height="{HEIGHT}" viewBox="0 0 {WIDTH} {HEIGHT}"'
+    parts.append(_text(12, 26, f"Time to the verdict, on simulated computers that share {link}"))
+    for row, point in enumerate(points):
+        y = TOP + row * ROW
+        width = round(LONGEST_BAR * point.seconds / max(each.seconds for each in points))
+        right = f", {point.percent} right" if point.accuracy else ""
+        parts += [
+            _text(12, y + 17, f"{point.computers} computer{'s' * (point.computers > 1)}"),
+            f'<rect class="bar" x="{LEFT}" y="{y}" width="{width}" height="24"/>',
+            _text(LEFT + width + 8, y + 17, point.label + right),
+        ]
+    height = TOP + len(points) * ROW + 6
+    size = f'width="{WIDTH}" height="{height}" viewBox="0 0 {WIDTH} {height}"'
     return "\n".join([f'<svg xmlns="http://www.w3.org/2000/svg" {size}>', *parts, "</svg>\n"])
 
 
-def _text(x: float, y: float, text: str) -> str:
-    return f'<text x="{x:.0f}" y="{y:.0f}">{text}</text>'
+def _text(x: int, y: int, text: str) -> str:
+    return f'<text x="{x}" y="{y}">{text}</text>'
 
 
 def show(points: list[Point], svg: Path | None) -> None:

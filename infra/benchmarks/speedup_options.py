@@ -32,7 +32,7 @@ def parse(description: str | None) -> argparse.Namespace:
     add("--cores", type=float, default=len(os.sched_getaffinity(0)), help="real ones, for all")
     add("--homes", type=Path, help="keeps the datasets and the joined guests for the next call")
     add("--keep", type=Path, help="gets the logs, and results.jsonl for speedup_curve.py")
-    add("--svg", type=Path, help="draws the curve")
+    add("--svg", type=Path, help="draws the times as bars")
     end = sys.argv.index("--") if "--" in sys.argv else len(sys.argv)
     options = parser.parse_args(sys.argv[1:end])
     options.arguments = sys.argv[end + 1 :]

@@ -33,16 +33,17 @@ def test_the_table_compares_the_median_of_the_seeds_with_one_computer() -> None:
     ]
 
 
-def test_the_picture_rises_with_the_speed_up() -> None:
-    one, ten = ElementTree.fromstring(picture(medians(CURVE))).findall("{*}circle")
+def test_the_bars_of_the_picture_are_as_long_as_the_times() -> None:
+    svg = ElementTree.fromstring(picture(medians(CURVE)))
 
-    assert int(one.attrib["cx"]) < int(ten.attrib["cx"])
-    assert int(one.attrib["cy"]) > int(ten.attrib["cy"])
+    one, ten = svg.findall("{*}rect[@class='bar']")
+    assert int(one.attrib["width"]) == 5 * int(ten.attrib["width"])
+    assert "100 s, 85.0 % right" in svg.itertext()
 
 
-def test_a_picture_needs_the_time_of_one_computer() -> None:
-    with pytest.raises(ValueError, match="one computer"):
-        picture([Point("cifar", "fast", 2, 300), Point("cifar", "fast", 4, 200)])
+def test_a_picture_shows_one_link() -> None:
+    with pytest.raises(ValueError, match="one link"):
+        picture([Point("cifar", "wifi", 2, 300), Point("cifar", "fast", 4, 200)])
 
 
 def test_an_extrapolation_ignores_the_slow_beginning() -> None:
