@@ -35,6 +35,8 @@ public record BenchmarkDataset(
   private static final StagingLimits LIMITS = new StagingLimits(Long.MAX_VALUE, () -> {});
 
   /**
+   * Reads the whole dataset into memory.
+   *
    * @param source a folder with IDX files that are named like those of MNIST, a zip file or folder
    *     with a folder of pictures for each class, or {@code TABLE=LABEL}
    */
