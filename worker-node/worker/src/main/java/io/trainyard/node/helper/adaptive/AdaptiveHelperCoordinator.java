@@ -96,7 +96,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       }
       handle(envelope.get(), server);
     }
-    if (step == null && suitsLargeSteps(server)) {
+    if (step == null && suitsLargeSteps()) {
       changeToLargeSteps();
     }
     if (step == null || endLargeStep(step, server)) {
@@ -112,7 +112,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
         : (int) roster.all().stream().filter(RecruitedHelper::hasReplica).count();
   }
 
-  private boolean suitsLargeSteps(ParameterServer server) {
+  private boolean suitsLargeSteps() {
     long ready = roster.all().stream().filter(each -> !each.holding().parts().isEmpty()).count();
     return 1 + ready >= LargeSteps.MIN_COMPUTERS
         && LargeSteps.suit(job.layout(), job.hyperparameters());
