@@ -300,7 +300,8 @@ def test_the_next_script_sends_what_dead_scripts_have_left(cluster, tmp_path):
         run = trainyard.init(os.environ["NAME"], patience=0)
         run.log({"loss": 1})
         run.save(__file__)
-        while not list(run._outlet._spool.folder.glob("*.batches")):
+        spool = run._outlet._spool.folder
+        while not any(b'"loss"' in file.read_bytes() for file in spool.glob("*.batches")):
             time.sleep(0.02)
         print(flush=True)
         sys.exit(sys.stdin.read())
