@@ -9,11 +9,14 @@ import types
 _FOLDER = os.path.dirname(os.path.abspath(__file__))
 
 
-def _follow() -> None:
+def _install() -> None:
     # The package's own __init__ would import pandas and httpx.
     package = sys.modules["_trainyard"] = types.ModuleType("_trainyard")
     package.__path__ = [os.path.dirname(os.path.dirname(_FOLDER))]
-    importlib.import_module("_trainyard.follow").install()
+    if os.environ.get("TRAINYARD_FOLLOW") != "0":
+        importlib.import_module("_trainyard.follow").install()
+    if os.environ.get("TRAINYARD_RANKS"):
+        importlib.import_module("_trainyard.ranks").install()
 
 
 def _run_hidden_module() -> None:
@@ -26,13 +29,9 @@ def _run_hidden_module() -> None:
         sys.modules[__name__] = own
 
 
-if (
-    os.environ.get("TRAINYARD_RUN_URL")
-    and os.environ.get("TRAINYARD_FOLLOW") != "0"
-    and "_trainyard" not in sys.modules
-):
+if os.environ.get("TRAINYARD_RUN_URL") and "_trainyard" not in sys.modules:
     if sys.version_info >= (3, 10):  # noqa: UP036
-        _follow()
-    else:
+        _install()
+    elif os.environ.get("TRAINYARD_FOLLOW") != "0":
         sys.stderr.write("Trainyard: Curves are only found in Python 3.10 or later.\n")
 _run_hidden_module()

@@ -97,6 +97,7 @@ public final class SampleScripts {
         null,
         null,
         null,
+        null,
         null);
   }
 

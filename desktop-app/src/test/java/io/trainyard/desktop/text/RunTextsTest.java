@@ -103,7 +103,7 @@ class RunTextsTest {
 
   private static AttemptView attempt(String outcome) {
     return new AttemptView(
-        1, "w1", outcome, null, Instant.EPOCH, null, null, null, null, null, null);
+        1, "w1", outcome, null, Instant.EPOCH, null, null, null, null, null, null, null);
   }
 
   @Test

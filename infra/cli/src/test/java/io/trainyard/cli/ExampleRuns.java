@@ -139,8 +139,10 @@ public final class ExampleRuns {
         null,
         null,
         List.of(
-            new AttemptView(1, "worker-1", "LOST", "was killed", at, at, at, 0L, 430L, null, null),
-            new AttemptView(2, "worker-2", "CANCELLED", null, at, at, at, 430L, 600L, null, null)),
+            new AttemptView(
+                1, "worker-1", "LOST", "was killed", at, at, at, 0L, 430L, null, null, null),
+            new AttemptView(
+                2, "worker-2", "CANCELLED", null, at, at, at, 430L, 600L, null, null, null)),
         null,
         null,
         null,

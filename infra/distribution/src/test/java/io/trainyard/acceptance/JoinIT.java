@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.acceptance.TestNetwork.Computer;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,10 +28,12 @@ class JoinIT {
   @TempDir Path folder;
 
   @Test
-  void aSecondComputerJoinsTrainsLosesItsNetworkLeavesAndReturnsAsAMember() {
+  void aSecondComputerJoinsTrainsLosesItsNetworkLeavesAndReturnsAsAMember() throws IOException {
     try (TestNetwork network = new TestNetwork()) {
-      Computer sharing = network.add(1, first);
-      Computer joining = network.add(2, second);
+      Path python = Path.of(RealWeights.python("pytorch-benchmark", "infra/benchmarks"));
+      Map<String, String> path = Map.of("PATH", python.getParent() + ":" + System.getenv("PATH"));
+      Computer sharing = network.add(1, first).with(path);
+      Computer joining = network.add(2, second).with(path);
       try {
         String join = share(sharing);
         assertThat(join).startsWith("join 10.77.0.1:7443 ");
@@ -54,14 +59,18 @@ class JoinIT {
         assertThat(joining.trainyard("token", "create", "mine").err()).contains("admin");
         runsAScriptOfTheHost(joining, sharing, "laptop-worker-1");
 
+        String ranks = startsRanksOnBoth(joining, sharing);
         joining.unplug();
         awaitState(JOINED, "LOST", sharing);
         awaitEvent("laptop has been cut off since ", sharing);
         joining.plugIn();
         awaitState(JOINED, "UP", sharing);
         awaitEvent(" and was back after ", sharing);
+        awaitLine(ranks, "[rank1]: summing after a gap", sharing);
 
         assertThat(joining.trainyard(join.split(" ", -1)).err()).contains("has already joined");
+        succeed(joining, "scripts", "deny");
+        awaitLine(ranks, "resumed with 1: rank0.txt rank1.txt", sharing);
         succeed(joining, "leave");
         assertThat(workersOf(sharing).findValuesAsText("workerId")).containsExactly("worker-1");
         JsonNode open = succeed(sharing, "people", "--json").json().at("/invitations/0");
@@ -103,6 +112,33 @@ class JoinIT {
             folder, "run", "--queue", "--", "sh", "-c", "echo there; echo > result");
     assertThat(script.out()).contains("there");
     assertThat(script.err()).contains("runs on " + worker, "succeeded", ": result");
+  }
+
+  /** First with the script's own back end, and then through the hub. Returns the second run. */
+  private String startsRanksOnBoth(Computer joining, Computer sharing) throws IOException {
+    for (String script : List.of("ranks.py", "ranks_outage.py")) {
+      Files.copy(Path.of("src/test/resources/scripts", script), folder.resolve(script));
+    }
+    succeed(sharing, "scripts", "allow", "host", "--yes", "--direct", "10.77.0.1");
+    succeed(joining, "scripts", "allow", "host", "--yes", "--direct", "10.77.0.2");
+    String direct = "run --queue --workers 2 python ranks.py gloo";
+    assertThat(sharing.trainyardIn(folder, direct.split(" ", -1)).err())
+        .contains("1 on laptop. They use the script's own back end", "succeeded")
+        .contains("trainyard/rank1/weights.json");
+
+    succeed(sharing, "scripts", "deny");
+    succeed(sharing, "scripts", "allow", "host", "--yes");
+    String queue = "run --queue --workers 2 --restarts 1 --detach --json python ranks_outage.py";
+    String run = sharing.trainyardIn(folder, queue.split(" ", -1)).json().get("runId").asText();
+    awaitLine(run, "[rank1]: summing", sharing);
+    return run;
+  }
+
+  private static void awaitLine(String run, String text, Computer sharing) {
+    await(text)
+        .atMost(MINUTES)
+        .pollInterval(Duration.ofSeconds(4))
+        .untilAsserted(() -> assertThat(succeed(sharing, "logs", run).out()).contains(text));
   }
 
   private static JsonNode train(Computer joining, Computer sharing) {

@@ -153,7 +153,7 @@ abstract class QueuedScriptFixture {
             List.of("sh", "-c", script),
             null,
             null,
-            new ScriptJob(id, null, 0, null, null, null),
+            new ScriptJob(id, null, 0, null, null, null, null),
             null),
         null,
         null);

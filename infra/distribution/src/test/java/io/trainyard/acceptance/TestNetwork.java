@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -40,7 +41,12 @@ final class TestNetwork implements AutoCloseable {
   }
 
   /** One computer, with a TRAINYARD_HOME of its own. */
-  record Computer(String namespace, Path home, String cable, String network) {
+  record Computer(
+      String namespace, Path home, String cable, String network, Map<String, String> variables) {
+    Computer with(Map<String, String> others) {
+      return new Computer(namespace, home, cable, network, others);
+    }
+
     ShellCommand.Result trainyard(String... arguments) {
       return trainyardIn(FOLDER, arguments);
     }
@@ -49,8 +55,9 @@ final class TestNetwork implements AutoCloseable {
       List<String> command =
           new ArrayList<>(List.of("ip", "netns", "exec", namespace, PROGRAM.toString()));
       command.addAll(List.of(arguments));
-      return ShellCommand.run(
-          folder, Map.of("TRAINYARD_HOME", home.toString(), "NO_COLOR", "1"), command);
+      Map<String, String> all = new HashMap<>(variables);
+      all.putAll(Map.of("TRAINYARD_HOME", home.toString(), "NO_COLOR", "1"));
+      return ShellCommand.run(folder, all, command);
     }
 
     void unplug() {
@@ -73,7 +80,7 @@ final class TestNetwork implements AutoCloseable {
     ip(namespace, "addr add 10.77.0." + number + "/24 dev eth0");
     ip(namespace, "link set eth0 up");
     ip(namespace, "link set lo up");
-    return new Computer(namespace, home, cable, network);
+    return new Computer(namespace, home, cable, network, Map.of());
   }
 
   private static void ip(String namespace, String command) {

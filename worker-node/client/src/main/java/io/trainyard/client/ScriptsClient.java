@@ -8,6 +8,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
@@ -33,15 +34,21 @@ public final class ScriptsClient {
   private final Calls calls;
   private final SubmissionRetry submissionRetry;
   private final @Nullable Integer attempt;
+  private final @Nullable Integer place;
 
   ScriptsClient(Calls calls, Timer timer) {
-    this(calls, new SubmissionRetry(calls, timer), null);
+    this(calls, new SubmissionRetry(calls, timer), null, null);
   }
 
-  private ScriptsClient(Calls calls, SubmissionRetry submissionRetry, @Nullable Integer attempt) {
+  private ScriptsClient(
+      Calls calls,
+      SubmissionRetry submissionRetry,
+      @Nullable Integer attempt,
+      @Nullable Integer place) {
     this.calls = calls;
     this.submissionRetry = submissionRetry;
     this.attempt = attempt;
+    this.place = place;
   }
 
   /**
@@ -50,11 +57,16 @@ public final class ScriptsClient {
    * files.
    */
   public ScriptsClient ofAttempt(@Nullable Integer number) {
-    return new ScriptsClient(calls, submissionRetry, number);
+    return new ScriptsClient(calls, submissionRetry, number, place);
+  }
+
+  /** Returns a client that reports for this worker of a script with ranks. The first is 0. */
+  public ScriptsClient ofPlace(int number) {
+    return new ScriptsClient(calls, submissionRetry, attempt, number == 0 ? null : number);
   }
 
   private Call call(Route route, String runId) {
-    return Call.of(route, runId).query("attempt", attempt);
+    return Call.of(route, runId).query("attempt", attempt).query("place", place);
   }
 
   /** The same key and request always give the same run. */
@@ -77,6 +89,11 @@ public final class ScriptsClient {
   public RunView training(String runId, ScriptTraining training) {
     return calls.json(
         call(Route.SCRIPT_TRAINING, runId).json(training).asRepeatable(), RunView.class);
+  }
+
+  public RankReport.Answer reportRanks(String runId, RankReport report) {
+    Call call = call(Route.SCRIPT_RANKS, runId).json(report).asRepeatable();
+    return calls.json(call, RankReport.Answer.class);
   }
 
   public RunView end(String runId, ScriptEnd end) {

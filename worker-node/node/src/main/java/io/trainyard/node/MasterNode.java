@@ -40,6 +40,7 @@ import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.monitor.Monitor;
 import io.trainyard.node.monitor.Observer;
+import io.trainyard.node.script.RankGroups;
 import io.trainyard.node.script.ScriptArchives;
 import io.trainyard.node.script.ScriptResumes;
 import io.trainyard.node.script.ScriptService;
@@ -172,6 +173,7 @@ final class MasterNode {
                 core.workers()::countUp, core.workers()::taskPartitions, demand::isMetInTime),
             nodeResources);
     ScriptArchives archives = new ScriptArchives(shared.blobs(), storage, shared.clock());
+    ScriptResumes resumes = new ScriptResumes(shared.journal(), scripts, core.workers()::isUp);
     NodeServices services =
         new NodeServices.MasterServices(
             health,
@@ -208,7 +210,8 @@ final class MasterNode {
                 telemetry,
                 shared.blobs(),
                 archives,
-                new ScriptResumes(shared.journal(), scripts, core.workers()::isUp)),
+                resumes,
+                startRanks(resumes, telemetry, core)),
             series);
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
@@ -220,6 +223,19 @@ final class MasterNode {
     Duration pause = ScriptLimits.HEARTBEAT;
     repeat(nodeResources.scheduler("script checks"), pause, pause, scripts::check);
     return scripts;
+  }
+
+  private RankGroups startRanks(ScriptResumes resumes, ScriptTelemetry telemetry, MasterCore core) {
+    RankGroups groups =
+        new RankGroups(
+            resumes,
+            telemetry,
+            run -> core.waitReasons().countAbleWorkers(run, shared.journal().registry()),
+            config.embeddedDir().isPresent(),
+            shared.clock());
+    Duration pause = Duration.ofSeconds(1);
+    repeat(nodeResources.scheduler("rank checks"), pause, pause, groups::check);
+    return groups;
   }
 
   private Computer computer(String name) {

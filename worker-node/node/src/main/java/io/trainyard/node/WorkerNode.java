@@ -137,7 +137,8 @@ final class WorkerNode {
                 0,
                 shared.telemetry().metricsPosition(runId),
                 shared.telemetry().logsPosition(runId)),
-        workspace -> MasterSink.of(config, workspace));
+        workspace -> MasterSink.of(config, workspace),
+        config.master().urls().getFirst());
   }
 
   private static Predicate<String> neighbours(NodeConfig config, NodeResources nodeResources) {

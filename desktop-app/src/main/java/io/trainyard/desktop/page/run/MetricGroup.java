@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.internal.series.LoggedNames;
+import io.trainyard.contract.script.RankMetrics;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ record MetricGroup(String quantity, List<String> names) {
   static List<MetricGroup> of(List<String> names, @Nullable String loss) {
     return names.stream()
         .collect(
-            Collectors.groupingBy(LoggedNames::quantity, LinkedHashMap::new, Collectors.toList()))
+            Collectors.groupingBy(MetricGroup::quantityOf, LinkedHashMap::new, Collectors.toList()))
         .entrySet()
         .stream()
         .flatMap(same -> split(same.getKey(), same.getValue()))
@@ -34,6 +35,13 @@ record MetricGroup(String quantity, List<String> names) {
                 .thenComparing(group -> group.names.stream().noneMatch(LoggedNames::isHeldOut))
                 .thenComparing(MetricGroup::isAutomatic))
         .toList();
+  }
+
+  /** The ranks of a script share a chart for each of their loads. */
+  private static String quantityOf(String name) {
+    return RankMetrics.quantity(name)
+        .map("auto ranks "::concat)
+        .orElseGet(() -> LoggedNames.quantity(name));
   }
 
   private static Stream<MetricGroup> split(String quantity, List<String> names) {

@@ -242,7 +242,7 @@ public final class RunPage extends Page {
     }
     network.refresh();
     log.refresh();
-    views.refresh(run);
+    views.refresh(run, viewModel.telemetry().getValue().script());
     if (run.script() == null) {
       training.refresh(run, viewModel.telemetry().get());
     } else {

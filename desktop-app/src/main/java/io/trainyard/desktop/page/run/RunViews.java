@@ -15,6 +15,7 @@ import io.trainyard.desktop.page.run.result.ResultView;
 import io.trainyard.desktop.shared.change.ChangeBar;
 import io.trainyard.desktop.shared.change.DatasetChanges;
 import io.trainyard.desktop.shared.change.NewItemsCard;
+import io.trainyard.desktop.shared.curves.ScriptCurves;
 import io.trainyard.desktop.shared.media.MediaView;
 import io.trainyard.desktop.shared.model.ModelUseView;
 import io.trainyard.desktop.shared.model.TryPane;
@@ -57,6 +58,8 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton useTab;
   private final ScriptFilesView kept;
   private final ToggleButton filesTab;
+  private final RanksView ranks;
+  private final ToggleButton ranksTab;
   private final MediaView media;
   private final Button showResult;
 
@@ -75,6 +78,8 @@ final class RunViews extends VBox implements AutoCloseable {
     add("run-log", texts.get("run.view.log"), log);
     kept = new ScriptFilesView(context, files);
     filesTab = add("run-files", texts.get("script.files"), kept);
+    ranks = new RanksView(texts);
+    ranksTab = add("run-ranks", texts.get("script.ranks"), ranks);
     media = new MediaView(context);
     ToggleButton mediaTab = add("run-media", texts.get("script.media"), media);
     Nodes.showWhile(mediaTab, media.hasMedia());
@@ -156,7 +161,8 @@ final class RunViews extends VBox implements AutoCloseable {
   }
 
   /** Call it four times a second. */
-  void refresh(RunView run) {
+  void refresh(RunView run, ScriptCurves curves) {
+    ranks.show(run, curves);
     media.refresh(run);
   }
 
@@ -185,6 +191,7 @@ final class RunViews extends VBox implements AutoCloseable {
     Stream.of(resultTab, tryTab, addTab, useTab)
         .forEach(tab -> Nodes.setShown(tab, script == null));
     Nodes.setShown(filesTab, script != null);
+    Nodes.setShown(ranksTab, now != null && !RanksView.placesOf(now).isEmpty());
     if (now != null && script != null) {
       kept.show(now.runId(), script);
     }

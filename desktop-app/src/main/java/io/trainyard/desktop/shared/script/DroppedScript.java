@@ -48,7 +48,7 @@ final class DroppedScript {
     Path folder = Objects.requireNonNull(file.getParent());
     String name = file.toFile().getName();
     return new ScriptDraft(
-        folder, null, List.of("python", name), null, 0, isCatchAll(folder) ? name : null);
+        folder, null, List.of("python", name), null, 0, isCatchAll(folder) ? name : null, null);
   }
 
   /** Whether a folder holds unrelated files, which must not go to other people's computers. */

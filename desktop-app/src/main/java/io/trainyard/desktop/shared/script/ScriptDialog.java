@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javafx.beans.Observable;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -59,7 +60,8 @@ public final class ScriptDialog {
             ? texts.get("script.form.title", model.file())
             : texts.get("script.form.again", RunTexts.name(draft.from()));
     dialog = new TaskDialog(context, over, title);
-    dialog.add(commandField(), folderField(), dataField(), gpusField());
+    dialog.add(
+        commandField(), folderField(), dataField(), gpusField(), new RanksField(texts, model));
     BooleanBinding ready = model.ready().and(idle);
     dialog.button("script.form.search", ButtonData.OTHER, ready, () -> ifAllowed(this::search));
     dialog
@@ -147,9 +149,10 @@ public final class ScriptDialog {
     line.textProperty().bindBidirectional(model.command);
     line.getStyleClass().add("mono");
     FormField field = new FormField("script-command", texts.get("script.form.command"), line);
-    Stream.of(model.command, model.options, model.filesNote)
+    Stream.<Observable>of(model.command, model.options, model.filesNote, model.workers, model.gpus)
         .forEach(
-            part -> part.subscribe(_ -> field.show(model.commandProblem(), model.options.get())));
+            part -> part.subscribe(() -> field.show(model.commandProblem(), model.options.get())));
+    field.show(model.commandProblem(), model.options.get());
     dialog.setOnShown(_ ->
         context
             .tasks()

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shared.script;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptView;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param folder null to use the folder, data and GPUs of {@code from}, which then has a job
  * @param from the run that is repeated
  * @param onlyFile the name of the one file to send; null for the whole folder
+ * @param ranks null for a script that runs by itself
  */
 public record ScriptDraft(
     @Nullable Path folder,
@@ -25,7 +27,8 @@ public record ScriptDraft(
     List<String> command,
     @Nullable Path data,
     int gpus,
-    @Nullable String onlyFile) {
+    @Nullable String onlyFile,
+    @Nullable RankOptions ranks) {
   public ScriptDraft {
     command = List.copyOf(command);
   }
@@ -34,7 +37,13 @@ public record ScriptDraft(
     ScriptView script = Objects.requireNonNull(run.script());
     ScriptJob job = script.spec().job();
     return new ScriptDraft(
-        null, run, script.submittedCommand(), null, job == null ? 0 : job.gpus(), null);
+        null,
+        run,
+        script.submittedCommand(),
+        null,
+        job == null ? 0 : job.gpus(),
+        null,
+        job == null ? null : job.ranks());
   }
 
   /** Whether the cluster has the files of {@code from}, and lets this person use them. */

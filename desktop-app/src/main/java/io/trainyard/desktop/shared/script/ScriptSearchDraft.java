@@ -48,7 +48,13 @@ record ScriptSearchDraft(
     List<String> words = new ArrayList<>(script.command());
     varied.keySet().forEach(option -> place(option, words));
     return new ScriptDraft(
-        script.folder(), script.from(), words, script.data(), script.gpus(), script.onlyFile());
+        script.folder(),
+        script.from(),
+        words,
+        script.data(),
+        script.gpus(),
+        script.onlyFile(),
+        script.ranks());
   }
 
   /** Of an option that is given twice, parsers take the last value. */

@@ -3,6 +3,7 @@ package io.trainyard.desktop.shared.script;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ResumeRequest;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.search.SearchView;
@@ -38,8 +39,9 @@ public final class ScriptSender {
     // The form has shown what is sent, in the user's language.
     ScriptSpec spec =
         draft.upload().send(local.environment(), local.home().folder(), store, _ -> {});
-    ScriptArguments.remember(Objects.requireNonNull(spec.job()), draft);
-    return new ScriptRequest(spec, null, null);
+    ScriptJob job = Objects.requireNonNull(spec.job()).with(draft.ranks());
+    ScriptArguments.remember(job, draft);
+    return new ScriptRequest(spec.withJob(job), null, null);
   }
 
   static SearchView search(PageContext context, ScriptSearchDraft search, Consumer<String> say)

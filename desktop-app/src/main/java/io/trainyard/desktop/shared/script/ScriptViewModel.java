@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.script;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
@@ -37,12 +38,16 @@ import org.jspecify.annotations.Nullable;
 /** The form that starts a script. It sends nothing before {@link #submission} runs. */
 final class ScriptViewModel {
   private static final int MAX_NAMED = 6;
+  static final int RESTARTS = 3;
 
   final StringProperty command = new SimpleStringProperty();
   final ObjectProperty<@Nullable Path> folder = new SimpleObjectProperty<>();
   final ObjectProperty<@Nullable Path> data = new SimpleObjectProperty<>();
   final BooleanProperty onlyFile = new SimpleBooleanProperty();
   final ObjectProperty<Integer> gpus = new SimpleObjectProperty<>();
+  final ObjectProperty<Integer> workers = new SimpleObjectProperty<>(1);
+  final BooleanProperty restarts = new SimpleBooleanProperty();
+  final BooleanProperty saveTraffic = new SimpleBooleanProperty();
   final StringProperty options = new SimpleStringProperty("");
   final StringProperty filesNote = new SimpleStringProperty("");
   final StringProperty dataNote = new SimpleStringProperty("");
@@ -66,6 +71,13 @@ final class ScriptViewModel {
     folder.set(first.folder());
     onlyFile.set(first.onlyFile() != null);
     gpus.set(first.gpus());
+    RankOptions ranks = first.ranks();
+    if (ranks != null) {
+      // The embedded mode has put all ranks on one worker.
+      workers.set(first.gpus() == 0 ? ranks.worldSize() : ranks.workers());
+      restarts.set(ranks.restarts() > 0);
+      saveTraffic.set(ranks.saveTraffic());
+    }
     Stream.of(folder, data, onlyFile).forEach(part -> part.subscribe((_, _) -> inspect()));
     inspect();
   }
@@ -86,20 +98,45 @@ final class ScriptViewModel {
   ScriptDraft draft() {
     List<String> words = CommandWords.split(command.get());
     return new ScriptDraft(
-        folder.get(), first.from(), words, data.get(), gpus.get(), onlyFile.get() ? file() : null);
+        folder.get(),
+        first.from(),
+        words,
+        data.get(),
+        gpus.get(),
+        onlyFile.get() ? file() : null,
+        ranks());
+  }
+
+  /** One worker has ranks only if the repeated run has had them, for its several GPUs. */
+  private @Nullable RankOptions ranks() {
+    boolean wanted = workers.get() > 1 || (first.ranks() != null && gpus.get() > 1);
+    return wanted && !hasTooManyRanks()
+        ? RankOptions.of(
+            workers.get(), gpus.get(), restarts.get() ? RESTARTS : 0, saveTraffic.get())
+        : null;
+  }
+
+  private boolean hasTooManyRanks() {
+    return workers.get() * gpus.get() > RankOptions.MAX_RANKS;
   }
 
   BooleanBinding ready() {
     return Bindings.createBooleanBinding(
         () -> hasFiles.get() && !command.get().isBlank() && commandProblem().isEmpty(),
         hasFiles,
-        command);
+        command,
+        workers,
+        gpus);
   }
 
   Optional<String> commandProblem() {
     List<String> words = CommandWords.split(command.get());
     if (folder.get() != null && command.get().contains(Secrets.MASK)) {
       return Optional.of(texts.get("script.form.masked"));
+    } else if (workers.get() > 1 && hasTooManyRanks()) {
+      return Optional.of(texts.get("script.form.manyRanks", RankOptions.MAX_RANKS));
+    } else if (ranks() != null && RankOptions.hasLauncher(words)) {
+      return Optional.of(texts.get("script.form.launcher"));
     }
     // The script itself; a later word may name a file that it is to write.
     return ScriptArguments.file(words.stream().limit(2).toList())

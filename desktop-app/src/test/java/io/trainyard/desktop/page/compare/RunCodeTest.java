@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RunCodeTest {
   private static RunCode code(@Nullable String commit, @Nullable String folder, String... changes) {
     ScriptJob job =
-        folder == null ? null : new ScriptJob(folder.repeat(64), null, 0, null, null, null);
+        folder == null ? null : new ScriptJob(folder.repeat(64), null, 0, null, null, null, null);
     return new RunCode(
         new ScriptSpec(List.of("train.py"), null, commit, job, null), List.of(changes));
   }

@@ -90,7 +90,8 @@ final class ExampleRun {
   private static AttemptView attempt(
       int number, String worker, String outcome, long from, @Nullable Long last, Instant at) {
     StreamPosition place = new StreamPosition(2, 100L * number);
-    return new AttemptView(number, worker, outcome, null, at, at, null, from, last, place, place);
+    return new AttemptView(
+        number, worker, outcome, null, at, at, null, from, last, place, place, null);
   }
 
   private static RunResult result() {

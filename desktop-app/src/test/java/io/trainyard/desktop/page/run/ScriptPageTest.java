@@ -2,13 +2,17 @@ package io.trainyard.desktop.page.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.script.RankOptions;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.UnsentFiles;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.WindowThread;
@@ -100,6 +104,25 @@ class ScriptPageTest {
       page.close();
       return seen;
     });
+  }
+
+  @Test
+  void theTabRanksShowsWhereEachRankRuns() throws Exception {
+    var job =
+        new ScriptJob("0".repeat(64), null, 0, null, null, null, RankOptions.of(2, 0, 0, false));
+    var places = List.of(new RankPlace("worker-1", "desk"), new RankPlace("lab-worker-1", "lab"));
+    RunView run =
+        SampleScripts.run(
+            "s",
+            RunState.RUNNING,
+            json -> {
+              json.withObject("/script/spec").putPOJO("job", job);
+              json.withArray("attempts").forEach(it -> ((ObjectNode) it).putPOJO("places", places));
+            });
+
+    assertThat(onPage(run, "#run-ranks", _ -> {}))
+        .containsSubsequence("Ranks", "0", "desk", "1", "lab");
+    assertThat(onPage(SampleScripts.silent("s"), "#run-training", _ -> {})).doesNotContain("Ranks");
   }
 
   @Test

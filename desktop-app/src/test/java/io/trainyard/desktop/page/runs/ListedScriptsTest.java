@@ -84,7 +84,8 @@ class ListedScriptsTest {
             RunState.FAILED,
             json ->
                 json.withObject("/script/spec")
-                    .putPOJO("job", new ScriptJob("a".repeat(64), null, 0, null, null, null)));
+                    .putPOJO(
+                        "job", new ScriptJob("a".repeat(64), null, 0, null, null, null, null)));
 
     assertThat(commands(SCRIPT)).containsExactly("OPEN", "CANCEL", "RUN_AGAIN", "SEARCH", "EDIT");
     assertThat(commands(SampleScripts.run("s", RunState.FAILED)))

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,7 +98,7 @@ class ScriptFormTest {
         """);
     var command = CommandWords.split("python -X dev train.py --batch-size=8 --dry-run --shift -1");
 
-    assertThat(ScriptArguments.of(new ScriptDraft(folder, null, command, null, 0, null)))
+    assertThat(ScriptArguments.of(new ScriptDraft(folder, null, command, null, 0, null, null)))
         .containsExactly(
             new ScriptArgument("--lr", "1e-3"),
             new ScriptArgument("--batch-size", "8"),
@@ -108,7 +109,7 @@ class ScriptFormTest {
   @Test
   void thePermissionKeepsFoldersAndALostSandboxNeedsANewAgreement() throws IOException {
     var read = new ScriptPermission.Folder("ann", false, folder, folder);
-    var before = new ScriptPermission(List.of("ann", "bob"), true, List.of(read));
+    var before = new ScriptPermission(List.of("ann", "bob"), true, List.of(read), Map.of());
     var lost = new ScriptPermissionDialog.Situation(before, false, Set.of());
     LocalComputer computer = FakeWindow.computer(home);
 
@@ -117,9 +118,9 @@ class ScriptFormTest {
             .answered(List.of("host", "ann")));
 
     assertThat(computer.scripts())
-        .isEqualTo(new ScriptPermission(List.of("ann", "host"), true, List.of(read)));
+        .isEqualTo(new ScriptPermission(List.of("ann", "host"), true, List.of(read), Map.of()));
     assertThat(lost.allowed()).isEmpty();
     assertThat(lost.answered(List.of("bob")))
-        .isEqualTo(new ScriptPermission(List.of("bob"), false, List.of()));
+        .isEqualTo(new ScriptPermission(List.of("bob"), false, List.of(), Map.of()));
   }
 }

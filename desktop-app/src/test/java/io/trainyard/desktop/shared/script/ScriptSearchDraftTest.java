@@ -14,7 +14,8 @@ class ScriptSearchDraftTest {
   private static ScriptSearchDraft draft(String command, String values, String... options) {
     Map<String, String> varied = new LinkedHashMap<>();
     List.of(options).forEach(option -> varied.put(option, values));
-    var script = new ScriptDraft(Path.of("a"), null, CommandWords.split(command), null, 0, null);
+    var script =
+        new ScriptDraft(Path.of("a"), null, CommandWords.split(command), null, 0, null, null);
     return new ScriptSearchDraft(script, varied, new SearchGoal("f1", true, null), null, null);
   }
 

@@ -34,6 +34,10 @@ public final class QueueOptions {
     return gpus != 0 || data != null || !env.isEmpty();
   }
 
+  int gpus() {
+    return gpus;
+  }
+
   public void check() {
     if (gpus < 0 || gpus > ScriptLimits.MAX_GPUS) {
       throw new UsageException("--gpus must be from 0 to " + ScriptLimits.MAX_GPUS + ".");

@@ -3,6 +3,7 @@ package io.trainyard.cli.script;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.UsageException;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -57,6 +59,15 @@ public final class RunCommand extends ClusterCommand {
 
   @Mixin private final QueueOptions queue = new QueueOptions();
 
+  @Option(names = "--workers", paramLabel = "N")
+  private @Nullable Integer workers;
+
+  @Option(names = "--restarts", paramLabel = "N")
+  private int restarts;
+
+  @Option(names = "--save-traffic")
+  private boolean saveTraffic;
+
   private RunCommand(CommandContext context) {
     super(context);
   }
@@ -72,14 +83,15 @@ public final class RunCommand extends ClusterCommand {
       throw new UsageException(
           "Give the command to run, as in `trainyard run -- python train.py`. To list the runs, use `trainyard runs`.");
     }
-    if (!queued && (detach || queue.isUsed())) {
-      throw new UsageException("--gpus, --data, --env and --detach need --queue.");
+    if (!queued && (detach || queue.isUsed() || workers != null)) {
+      throw new UsageException("--workers, --gpus, --data, --env and --detach need --queue.");
     }
     if (resume != null && (queued || name != null || tags != null)) {
       throw new UsageException(
           "With --resume, a run keeps its name and tags, and runs here. For a queued script, use `trainyard resume RUN`.");
     }
     queue.check();
+    RankOptions ranks = ranks();
     ScriptRequest local = request();
     Map<String, String> variables = noAuto ? ScriptJob.NO_HOOKS : Map.of();
     if (!queued) {
@@ -89,9 +101,23 @@ public final class RunCommand extends ClusterCommand {
     QueuedScript output = QueuedScript.of(context, json, detach);
     return output.run(() -> {
       ScriptSpec sent = queue.send(Path.of("").toRealPath(), command, variables, output);
-      var request = new ScriptRequest(local.script().withJob(sent.job()), name, tags);
+      ScriptJob job = Objects.requireNonNull(sent.job()).with(ranks);
+      var request = new ScriptRequest(local.script().withJob(job), name, tags);
       return context.client().scripts().begin(request, UUID.randomUUID().toString());
     });
+  }
+
+  private @Nullable RankOptions ranks() {
+    Integer count = workers;
+    if (count == null && (restarts != 0 || saveTraffic)) {
+      throw new UsageException("--restarts and --save-traffic need --workers.");
+    }
+    return count == null
+        ? null
+        : UsageException.ifRefused(() -> {
+          RankOptions.checkCommand(command);
+          return RankOptions.of(count, queue.gpus(), restarts, saveTraffic);
+        });
   }
 
   private ScriptRequest request() {

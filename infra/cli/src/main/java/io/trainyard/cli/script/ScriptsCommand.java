@@ -43,6 +43,7 @@ public final class ScriptsCommand extends ClusterCommand {
       @Parameters(arity = "1..*", paramLabel = "NAME", descriptionKey = "names") List<String> given,
       @Option(names = "--read", paramLabel = "FOLDER") @Nullable List<Path> read,
       @Option(names = "--write", paramLabel = "FOLDER") @Nullable List<Path> write,
+      @Option(names = "--direct", paramLabel = "ADDRESS") @Nullable String direct,
       @Option(names = "--yes") boolean yes)
       throws IOException {
     if (Files.exists(console().ownHome().remoteClusterFile())) {
@@ -58,6 +59,7 @@ public final class ScriptsCommand extends ClusterCommand {
     failure.ifPresent(context.terminal()::printSentence);
     ScriptPermission.warning(failure.isEmpty()).forEach(context.terminal()::printSentence);
     ScriptPermission next = before.allowing(names, failure.isEmpty(), folders);
+    next = direct == null ? next : withDirect(next, names, direct);
     // Those who were allowed in a sandbox would now run without one, too.
     List<String> asked = failure.isPresent() && before.needsSandbox() ? next.people() : names;
     String question = "Allow " + whose(asked) + " on this computer?";
@@ -65,6 +67,19 @@ public final class ScriptsCommand extends ClusterCommand {
       throw new UsageException("Nothing was allowed. Add --yes to confirm.");
     }
     return save(next);
+  }
+
+  private ScriptPermission withDirect(
+      ScriptPermission permission, List<String> names, String address) throws IOException {
+    if (ScriptPermission.cardOf(address).isEmpty()) {
+      throw new UsageException(
+          "--direct needs an IPv4 address of this computer, such as that of its wired network.");
+    }
+    context
+        .terminal()
+        .printSentence(
+            "With --direct, ranks open ports without encryption or a password. Anyone who reaches this computer can then read and change what they exchange, and run code in them.");
+    return permission.withDirect(names, address);
   }
 
   private void add(
@@ -189,7 +204,14 @@ public final class ScriptsCommand extends ClusterCommand {
                         it.path(),
                         it.writable() ? "changed" : "read",
                         whose(List.of(it.person()))));
-    return Stream.concat(Stream.of(sentence(permission.people())), folders).toList();
+    Stream<String> direct =
+        permission.direct().entrySet().stream()
+            .map(it ->
+                "The address %s can be used directly by %s."
+                    .formatted(it.getValue(), whose(List.of(it.getKey()))));
+    return Stream.of(Stream.of(sentence(permission.people())), folders, direct)
+        .flatMap(lines -> lines)
+        .toList();
   }
 
   private String sentence(List<String> people) {

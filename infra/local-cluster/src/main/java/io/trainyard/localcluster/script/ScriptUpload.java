@@ -83,7 +83,7 @@ public record ScriptUpload(
     }
     contents.script().sentences().forEach(say);
     String sent = upload(contents.script(), "the folder", temporary, store);
-    var job = new ScriptJob(sent, sentData, gpus, contents.dataPath(), null, variables);
+    var job = new ScriptJob(sent, sentData, gpus, contents.dataPath(), null, variables, null);
     return spec.withJob(job);
   }
 

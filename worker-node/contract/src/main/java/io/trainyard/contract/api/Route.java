@@ -79,6 +79,9 @@ public enum Route {
   SCRIPT_BATCHES("POST", "/api/v1/runs/{run}/batches", OWNER, MASTER),
   SCRIPT_TRAINING("POST", "/api/v1/runs/{run}/trainings", OWNER, MASTER, storing()),
   SCRIPT_END("POST", "/api/v1/runs/{run}/end", OWNER, MASTER),
+  SCRIPT_RANKS("POST", "/api/v1/runs/{run}/ranks", COMPUTER, MASTER),
+  /** A rank has a ticket in place of a token. */
+  HUB("GET", "/api/v1/hub", ANYONE, MASTER),
   RUN_SERIES("GET", "/api/v1/runs/{run}/series", VIEWER, MASTER),
   SERIES("GET", "/api/v1/series", VIEWER, MASTER, references("run")),
   RUN_MEDIA("GET", "/api/v1/runs/{run}/media", VIEWER, MASTER),

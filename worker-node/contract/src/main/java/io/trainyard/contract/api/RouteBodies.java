@@ -58,6 +58,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RetryRequest;
 import io.trainyard.contract.script.RunMedia;
@@ -100,6 +101,7 @@ public final class RouteBodies {
       case SCRIPT_BATCHES -> Optional.of(ScriptReport.class);
       case SCRIPT_TRAINING -> Optional.of(ScriptTraining.class);
       case SCRIPT_END -> Optional.of(ScriptEnd.class);
+      case SCRIPT_RANKS -> Optional.of(RankReport.class);
       case WORKER_EXITED -> Optional.of(WorkerExit.class);
       case RUN_ANNOTATE -> Optional.of(AnnotateRequest.class);
       case RUN_STEER -> Optional.of(SteerRequest.class);
@@ -165,6 +167,7 @@ public final class RouteBodies {
       case SCRIPT_BEGIN, SCRIPT_TRAINING, SCRIPT_END -> Optional.of(RunView.class);
       case SCRIPT_ARCHIVE, SCRIPT_ARCHIVE_STORE -> Optional.of(ScriptArchive.class);
       case SCRIPT_BATCHES -> Optional.of(ScriptReceipt.class);
+      case SCRIPT_RANKS -> Optional.of(RankReport.Answer.class);
       case RUN_SERIES -> Optional.of(RunSeries.class);
       case SERIES -> Optional.of(SeriesPage.class);
       case RUN_MEDIA -> Optional.of(RunMedia.class);
@@ -221,6 +224,7 @@ public final class RouteBodies {
           MODEL_ONNX,
           MODEL_REMOVE,
           ENCODER_FILE,
+          HUB,
           SCRIPT_FILE,
           SCRIPT_FILE_REMOVE,
           TOKEN_REVOKE,

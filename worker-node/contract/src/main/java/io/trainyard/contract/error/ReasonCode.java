@@ -439,6 +439,9 @@ public enum ReasonCode {
   SCRIPT_LOST,
   SCRIPT_NOT_ALLOWED,
   SCRIPT_NO_GPUS,
+  /** The workers that a script needs together, and those that could run it. */
+  SCRIPT_FEW_WORKERS,
+  SCRIPT_WORKERS_BUSY,
   SCRIPT_GPUS_BUSY,
   SCRIPT_DISK_FULL,
   SCRIPT_HELD,

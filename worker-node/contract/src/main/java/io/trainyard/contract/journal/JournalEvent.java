@@ -14,6 +14,7 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchConclusion;
 import io.trainyard.contract.search.SearchFinal;
@@ -140,9 +141,16 @@ public sealed interface JournalEvent {
    * @param worker the worker with the free slot; any worker with a free slot may claim the attempt
    * @param datasetId id of the dataset that the run's dataset name stands for, fixed by the first
    *     attempt
+   * @param places all workers of a script with ranks, beginning with {@code worker}; else null
    */
-  record AttemptOpened(String runId, int attempt, String worker, String datasetId)
-      implements RunEvent {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record AttemptOpened(
+      String runId, int attempt, String worker, String datasetId, @Nullable List<RankPlace> places)
+      implements RunEvent {
+    public AttemptOpened(String runId, int attempt, String worker, String datasetId) {
+      this(runId, attempt, worker, datasetId, null);
+    }
+  }
 
   /** A worker claims the attempt. The first claim in the journal wins. */
   record Claimed(String runId, int attempt, Owner owner) implements OwnerEvent {}

@@ -3,8 +3,10 @@ package io.trainyard.contract.run;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.journal.StreamPosition;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastIteration last iteration that the attempt reported; -1 if a resume has set it aside
  * @param metrics position in the metrics topic before its first metric; null before it started
  * @param logs position in the logs topic before its first log line; null before it started
+ * @param places the workers of a script with ranks; else null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AttemptView(
@@ -31,7 +34,8 @@ public record AttemptView(
     @Nullable Long resumedFrom,
     @Nullable Long lastIteration,
     @Nullable StreamPosition metrics,
-    @Nullable StreamPosition logs) {
+    @Nullable StreamPosition logs,
+    @Nullable List<RankPlace> places) {
   /** Returns whether it ended because its worker stopped answering. */
   public boolean wasLost() {
     return outcome.equals("LOST");

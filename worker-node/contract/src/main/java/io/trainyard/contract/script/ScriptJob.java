@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataPath where in the folder the script finds the data; null for "data"
  * @param bytes the sizes of the zip files by their ids, which the master fills in
  * @param env the variables that its person passes; answers have "***" for each value
+ * @param ranks null for a script that runs by itself. With them, {@code gpus} is for each worker
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ScriptJob(
@@ -23,7 +24,8 @@ public record ScriptJob(
     int gpus,
     @Nullable String dataPath,
     @Nullable Map<String, Long> bytes,
-    @Nullable Map<String, String> env) {
+    @Nullable Map<String, String> env,
+    @Nullable RankOptions ranks) {
   /** The variable that keeps Trainyard's hooks out of a script's Python. */
   public static final Map<String, String> NO_HOOKS = Map.of("TRAINYARD_FOLLOW", "0");
 
@@ -42,6 +44,10 @@ public record ScriptJob(
         gpus >= 0 && gpus <= ScriptLimits.MAX_GPUS,
         "gpus",
         "A script can have 0 to " + ScriptLimits.MAX_GPUS + " GPUs.");
+    ScriptLimits.require(
+        ranks == null || gpus == 0 || ranks.processes() == gpus,
+        "ranks",
+        "A worker with GPUs has one process for each.");
     if (dataPath != null) {
       ScriptFile.checkName(dataPath);
     }
@@ -72,10 +78,23 @@ public record ScriptJob(
     return env == null ? Map.of() : env;
   }
 
+  public ScriptJob with(@Nullable RankOptions other) {
+    return new ScriptJob(folder, data, gpus, dataPath, bytes, env, other);
+  }
+
+  /** The same job with all of its ranks and GPUs on one worker. */
+  public ScriptJob onOneWorker() {
+    if (ranks == null) {
+      return this;
+    }
+    var all = new RankOptions(1, ranks.worldSize(), ranks.restarts(), ranks.saveTraffic());
+    return new ScriptJob(folder, data, gpus * ranks.workers(), dataPath, bytes, env, all);
+  }
+
   ScriptJob masked() {
     Map<String, String> names = new TreeMap<>(variables());
     names.replaceAll((name, value) -> NO_HOOKS.getOrDefault(name, Secrets.MASK));
-    return new ScriptJob(folder, data, gpus, dataPath, bytes, names);
+    return new ScriptJob(folder, data, gpus, dataPath, bytes, names, ranks);
   }
 
   @Override

@@ -55,6 +55,12 @@ public final class ScriptLimits {
   /** For how long the computer of a queued script may be silent, because a loss ends the run. */
   public static final Duration WORKER_PATIENCE = Duration.ofMinutes(30);
 
+  /** The same for one of several workers of a script, because the others wait for it. */
+  public static final Duration RANK_PATIENCE = Duration.ofMinutes(1);
+
+  /** The run's other places are for the first worker, which usually has the checkpoints. */
+  public static final int MAX_FILES_OF_FURTHER_RANKS = 64;
+
   /** A sender without a batch sends an empty report this often. */
   public static final Duration HEARTBEAT = Duration.ofSeconds(10);
 

@@ -50,6 +50,9 @@ public record ScriptSpec(
         commit == null || commit.matches("[0-9a-f]{7,64}(-dirty)?"),
         "commit",
         "The commit must be a hash.");
+    if (job != null && job.ranks() != null) {
+      RankOptions.checkCommand(command);
+    }
     command = List.copyOf(command);
     project = project == null ? null : RunFieldLimits.project(project);
   }

@@ -66,7 +66,7 @@ class SecretsTest {
 
   @Test
   void theSwitchForTheHooksIsNoSecret() {
-    ScriptJob job = new ScriptJob("0".repeat(64), null, 0, null, null, ScriptJob.NO_HOOKS);
+    ScriptJob job = new ScriptJob("0".repeat(64), null, 0, null, null, ScriptJob.NO_HOOKS, null);
 
     assertThat(job.masked().variables()).isEqualTo(ScriptJob.NO_HOOKS);
   }
@@ -75,7 +75,8 @@ class SecretsTest {
   void aQueuedScriptIsShownWithoutItsSecretsAndTheValuesOfItsVariables() {
     List<String> words =
         List.of("a --hf-token x=y --password=x&y --use-token --lr 1 --wandb-key k".split(" "));
-    ScriptJob job = new ScriptJob("0".repeat(64), null, 0, null, null, Map.of("A", "private"));
+    ScriptJob job =
+        new ScriptJob("0".repeat(64), null, 0, null, null, Map.of("A", "private"), null);
 
     ScriptSpec shown = ScriptView.of(new ScriptSpec(words, null, null, job, null)).spec();
 

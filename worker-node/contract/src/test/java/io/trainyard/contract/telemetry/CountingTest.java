@@ -60,9 +60,9 @@ class CountingTest {
     StreamPosition second = new StreamPosition(2, 200);
     List<AttemptView> attempts =
         List.of(
-            new AttemptView(1, "w", "LOST", null, at, at, at, 0L, 60L, first, first),
-            new AttemptView(2, "w", "DECLINED", null, at, null, at, null, null, null, null),
-            new AttemptView(3, "w", "OWNED", null, at, at, null, 50L, null, second, second));
+            new AttemptView(1, "w", "LOST", null, at, at, at, 0L, 60L, first, first, null),
+            new AttemptView(2, "w", "DECLINED", null, at, null, at, null, null, null, null, null),
+            new AttemptView(3, "w", "OWNED", null, at, at, null, 50L, null, second, second, null));
 
     Counting counting = Counting.of(attempts);
 

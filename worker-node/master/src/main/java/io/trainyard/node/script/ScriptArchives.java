@@ -113,7 +113,8 @@ public final class ScriptArchives {
           ErrorCode.BODY_TOO_LARGE, "The folder of a script can have at most 200 MB.");
     }
     ScriptJob sized =
-        new ScriptJob(job.folder(), job.data(), job.gpus(), job.dataPath(), bytes, job.env());
+        new ScriptJob(
+            job.folder(), job.data(), job.gpus(), job.dataPath(), bytes, job.env(), job.ranks());
     return new ScriptRequest(spec.withJob(sized), request.name(), request.tags());
   }
 

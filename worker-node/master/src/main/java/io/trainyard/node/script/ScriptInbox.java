@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the batches of one script, so that each counts once. Blocking; thread-safe. */
@@ -55,6 +56,7 @@ final class ScriptInbox {
   private final TrialMeasures trials;
   private final Clock clock;
   private @Nullable Known cached;
+  private Map<String, Double> measured = Map.of();
   private Instant nextDiagnosis = Instant.MIN;
   private volatile UnaryOperator<String> hiding = Secrets.hiding(List.of(), Map.of());
   private volatile Instant contact;
@@ -158,7 +160,7 @@ final class ScriptInbox {
         media.addAll(filter.media(batch, known.media()));
         addLines(run, batch.output(), lines);
         Instant now = clock.instant();
-        List<ScriptPoint> kept = filter.points(sent);
+        List<ScriptPoint> kept = filter.points(withMeasured(sent, known.progress().series()));
         trials.report(run, known.progress().series(), kept, /* ended= */ false);
         // Packing takes longer than all the rest, so unchanged points keep their packed form.
         ScriptBatch stored = kept.equals(sent) ? batch : batch.withPoints(PackedPoints.of(kept));
@@ -173,6 +175,21 @@ final class ScriptInbox {
       telemetry.media().append(run.id(), media);
     }
     telemetry.append(lines, metrics);
+  }
+
+  /** For values that the master has measured, which must not change the step of the run. */
+  synchronized void addToNextBatch(Map<String, Double> values) {
+    measured = values;
+  }
+
+  private List<ScriptPoint> withMeasured(List<ScriptPoint> sent, SeriesSample series) {
+    if (measured.isEmpty()) {
+      return sent;
+    }
+    long step = sent.stream().mapToLong(ScriptPoint::step).reduce(series.step(), Math::max);
+    ScriptPoint point = new ScriptPoint(Math.max(0, step), clock.millis(), measured);
+    measured = Map.of();
+    return Stream.concat(sent.stream(), Stream.of(point)).toList();
   }
 
   private boolean isDiagnosisDue() {

@@ -7,6 +7,7 @@ import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptFile;
@@ -20,6 +21,8 @@ import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.search.RunIds;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +61,20 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
           return new Wanted(
               script.withProject(now.spec().asScript().orElseThrow().project()).masked(), 0, null);
         });
+  }
+
+  /** Queues a script again whose ranks have lost a worker. Its run does not end in between. */
+  void restart(Run run, RankOptions ranks, Instant now) {
+    ScriptSpec script = run.spec().asScript().orElseThrow();
+    int added = Objects.requireNonNull(run.script()).addedArguments().size();
+    Wanted wanted = new Wanted(script.withJob(run.job().orElseThrow().with(ranks)), added, null);
+    Instant started = Objects.requireNonNull(run.lastAttempt().orElseThrow().startedAt());
+    ScriptInbox inbox = tracker.inbox(run);
+    synchronized (inbox) {
+      Duration running = Duration.between(started, now);
+      tracker.append(event(run, wanted, inbox.reached(run), RunIds.random(), running));
+      inbox.restart();
+    }
   }
 
   /** A resumed run that waits in the queue still has the number of its earlier attempt. */
@@ -111,7 +128,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
         throw refusal(run, "Only " + run.person() + " can resume run %s.");
       } else if (!isRepeated(run, hash)) {
         requireEnded(run);
-        tracker.append(event(run, wanted.apply(run), inbox.reached(run), hash));
+        tracker.append(event(run, wanted.apply(run), inbox.reached(run), hash, Duration.ZERO));
         inbox.restart();
       }
     }
@@ -148,7 +165,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
   }
 
   private static ScriptEvent.ScriptResumed event(
-      Run run, Wanted wanted, ScriptInbox.Reached reached, String hash) {
+      Run run, Wanted wanted, ScriptInbox.Reached reached, String hash, Duration stillRunning) {
     ScriptView script = Objects.requireNonNull(run.script());
     int last = run.attemptNumber();
     Resumption.Earlier now =
@@ -163,7 +180,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
             wanted.addedArguments(),
             reached.sequence(),
             start.steps(),
-            run.attempts().stream().mapToLong(Attempt::tookMillis).sum(),
+            run.attempts().stream().mapToLong(Attempt::tookMillis).sum() + stillRunning.toMillis(),
             Resumption.kept(script.earlier(), now, from),
             keys.subList(Math.max(0, keys.size() - MAX_KEYS), keys.size()));
     RunSpec spec = run.spec();
@@ -184,10 +201,11 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
     return run.attempts().stream().filter(Attempt::isSetAside).map(Attempt::number).toList();
   }
 
-  /** The load of a GPU is logged at the highest step of any metric, so it counts for neither. */
+  /** Loads are logged at the highest step of any metric, so they count for neither. */
   private static Resumption.Steps steps(SeriesSample series) {
     return new Resumption.Steps(
-        series.highestStep(name -> LossNames.isAutomatic(name) && !name.startsWith("auto/gpu")),
+        series.highestStep(
+            name -> LossNames.isAutomatic(name) && !name.matches("auto/(gpu|rank).*")),
         series.highestStep(name -> !LossNames.isAutomatic(name)));
   }
 

@@ -7,6 +7,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankPlace;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
@@ -29,6 +31,7 @@ import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.ScriptRules;
+import io.trainyard.node.service.RankHub;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
 import io.trainyard.store.blob.BlobKind;
@@ -62,12 +65,14 @@ public record ScriptService(
     ScriptTelemetry telemetry,
     BlobStore blobs,
     ScriptArchives archives,
-    ScriptResumes resumes)
+    ScriptResumes resumes,
+    RankGroups groups)
     implements Scripts {
   @Override
   public RunView begin(ScriptRequest request, @Nullable String person, @Nullable String key) {
     // Only a worker needs secrets, to run a queued script.
-    ScriptRequest stored = request.script().job() == null ? request.masked() : request;
+    ScriptRequest stored =
+        request.script().job() == null ? request.masked() : groups.fitted(request);
     return start(submissions.as(person).submit(archives.checked(stored, person), key), request);
   }
 
@@ -154,10 +159,15 @@ public record ScriptService(
     ScriptReceipt receipt;
     synchronized (inbox) {
       Run run = started(sender);
-      if (report.unsent() != null) {
+      // A run names one folder with unsent files, and that of its first worker matters most.
+      boolean names = sender.place() == 0 || Objects.requireNonNull(run.script()).unsent() == null;
+      if (report.unsent() != null && names) {
         tracker.append(new ScriptEvent.ScriptUpdated(runId, null, null, null, report.unsent()));
       }
-      receipt = inbox.receive(run, report.batches());
+      receipt =
+          run.ranks().isPresent()
+              ? groups.receive(run, sender.place(), report.batches())
+              : inbox.receive(run, report.batches());
     }
     if (journal.registry().find(runId).isEmpty()) {
       // The run was deleted while its media were written.
@@ -188,7 +198,23 @@ public record ScriptService(
   }
 
   @Override
+  public RankReport.Answer reportRanks(
+      Sender sender, RankReport report, @Nullable String computer) {
+    return groups.report(started(sender), sender.place(), report, computer);
+  }
+
+  @Override
+  public RankHub hubOf(String ticket, int rank) {
+    return groups.hubOf(ticket, rank);
+  }
+
+  @Override
   public RunView end(Sender sender, ScriptEnd end) {
+    if (started(sender).ranks().isPresent()) {
+      groups.of(started(sender)).ended(sender.place(), end);
+      groups.check(sender.runId());
+      return runs.find(sender.runId());
+    }
     ScriptInbox inbox = tracker.inbox(started(sender));
     synchronized (inbox) {
       Run run = started(sender);
@@ -202,10 +228,11 @@ public record ScriptService(
   }
 
   @Override
-  public ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt)
+  public ScriptFile storeFile(Sender sender, String given, Path content, @Nullable Long modifiedAt)
       throws IOException {
-    ScriptFile.checkName(name);
     Run run = started(sender);
+    String name = nameIn(run, sender, given);
+    ScriptFile.checkName(name);
     if (Files.size(content) > ScriptLimits.MAX_FILE_BYTES) {
       throw new TrainyardException(
           ErrorCode.BODY_TOO_LARGE, "A file of a run can have at most 2 GB.");
@@ -223,7 +250,7 @@ public record ScriptService(
                 Integer.toString(run.attemptNumber())));
     ScriptFile file = new ScriptFile(name, blob.id(), blob.rawBytes(), modifiedAt);
     synchronized (tracker.inbox(run)) {
-      makingRoom(started(sender), name).ifPresent(oldest -> removeFile(sender, oldest.name()));
+      makingRoom(started(sender), name).ifPresent(oldest -> remove(sender, oldest.name()));
       tracker.append(new ScriptEvent.ScriptUpdated(run.id(), null, file, null, null));
     }
     return file;
@@ -233,9 +260,15 @@ public record ScriptService(
    * In a full run, the oldest file of an earlier attempt gives way, or no checkpoint could follow.
    */
   private static Optional<ScriptFile> makingRoom(Run run, String name) {
-    List<ScriptFile> files = run.files();
-    if (files.size() < ScriptLimits.MAX_FILES
-        || files.stream().anyMatch(file -> file.name().equals(name))) {
+    boolean further = RankPlace.rankOf(name) > 0;
+    List<ScriptFile> ofFurther =
+        run.files().stream().filter(file -> RankPlace.rankOf(file.name()) > 0).toList();
+    boolean crowded = further && ofFurther.size() >= ScriptLimits.MAX_FILES_OF_FURTHER_RANKS;
+    if (!crowded && run.files().size() < ScriptLimits.MAX_FILES) {
+      return Optional.empty();
+    }
+    List<ScriptFile> files = further ? ofFurther : run.files();
+    if (files.stream().anyMatch(file -> file.name().equals(name))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -247,11 +280,22 @@ public record ScriptService(
             .orElseThrow(() ->
                 new TrainyardException(
                     ErrorCode.ILLEGAL_TRANSITION,
-                    "A run can keep at most " + ScriptLimits.MAX_FILES + " files.")));
+                    crowded
+                        ? "The workers after the first can keep at most %d files together."
+                            .formatted(ScriptLimits.MAX_FILES_OF_FURTHER_RANKS)
+                        : "A run can keep at most " + ScriptLimits.MAX_FILES + " files.")));
   }
 
   @Override
   public void removeFile(Sender sender, String name) {
+    remove(sender, nameIn(started(sender), sender, name));
+  }
+
+  private static String nameIn(Run run, Sender sender, String name) {
+    return RankPlace.fileName(run.ranks().map(it -> it.firstRank(sender.place())).orElse(0), name);
+  }
+
+  private void remove(Sender sender, String name) {
     synchronized (tracker.inbox(started(sender))) {
       if (started(sender).files().stream().anyMatch(file -> file.name().equals(name))) {
         tracker.append(new ScriptEvent.ScriptFilesRemoved(sender.runId(), List.of(name)));
@@ -300,6 +344,9 @@ public record ScriptService(
     } else if (run.lastAttempt().map(Attempt::started).isEmpty()) {
       throw new TrainyardException(
           ErrorCode.ILLEGAL_TRANSITION, "Run " + runId + " has not started.");
+    } else if (sender.place() >= run.neededWorkers()) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "place", "Run " + runId + " has no worker at this place.");
     }
     return run;
   }

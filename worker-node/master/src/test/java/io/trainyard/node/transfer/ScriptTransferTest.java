@@ -91,7 +91,8 @@ class ScriptTransferTest {
     there
         .then(
             RunScenario.script(
-                RUN, new ScriptJob("1".repeat(64), null, 1, null, null, Map.of("KEY", "private"))))
+                RUN,
+                new ScriptJob("1".repeat(64), null, 1, null, null, Map.of("KEY", "private"), null)))
         .opened(RUN, 1)
         .claimed(RUN, owner)
         .then(RunScenario.end(RUN, RunState.FAILED, 3));

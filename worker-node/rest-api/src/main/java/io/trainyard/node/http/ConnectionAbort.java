@@ -1,6 +1,7 @@
 package io.trainyard.node.http;
 
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,13 +17,21 @@ public final class ConnectionAbort {
    * therefore never ends if the client has stopped reading.
    */
   public static void abort(HttpConnection connection) {
+    abort(connection, connection::close);
+  }
+
+  public static void abort(NetSocket socket) {
+    abort(socket, socket::close);
+  }
+
+  private static void abort(Object connection, Runnable close) {
     if (connection instanceof ConnectionBase base) {
       base.channelHandlerContext()
           .close()
           .addListener(closed ->
               LOG.atTrace().addKeyValue("done", closed.isSuccess()).log("Connection closed"));
     } else {
-      connection.close();
+      close.run();
     }
   }
 }

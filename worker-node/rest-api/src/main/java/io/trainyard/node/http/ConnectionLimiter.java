@@ -17,7 +17,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * complete request header in time. If there are too many connections, the one that has been idle
  * longest is closed. Event loop only.
  */
-final class ConnectionLimiter {
+public final class ConnectionLimiter {
+  private static final String LIMITER = "connection limiter";
+
   private final Vertx vertx;
   private final HttpLimits limits;
   private final AtomicInteger open;
@@ -51,7 +53,14 @@ final class ConnectionLimiter {
     }
     active.merge(connection, 1, Integer::sum);
     context.addEndHandler(end -> requestEnded(connection));
-    context.next();
+    context.put(LIMITER, this).next();
+  }
+
+  /** Forgets a connection that no longer speaks HTTP, and so may be silent for long. */
+  public static void exempt(RoutingContext context) {
+    HttpConnection connection = context.request().connection();
+    context.<ConnectionLimiter>get(LIMITER).connectionClosed(connection);
+    connection.closeHandler(_ -> {});
   }
 
   private void requestEnded(HttpConnection connection) {

@@ -1,6 +1,7 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
@@ -23,8 +24,9 @@ public interface Scripts {
    * Who reports for a run. After a resume, the senders of earlier attempts get 409.
    *
    * @param attempt null for the time before any resume
+   * @param place which of the workers of a script with ranks it is, from 0
    */
-  record Sender(String runId, @Nullable Integer attempt) {}
+  record Sender(String runId, @Nullable Integer attempt, int place) {}
 
   /**
    * Begins the run of a script, or queues it.
@@ -74,4 +76,14 @@ public interface Scripts {
   ScriptFile file(String runId, @Nullable Integer attempt, String name);
 
   void copyTo(ScriptFile file, OutputStream out) throws IOException;
+
+  /**
+   * Takes the word of a worker on its ranks.
+   *
+   * @param computer from which it comes; null for the host
+   */
+  RankReport.Answer reportRanks(Sender sender, RankReport report, @Nullable String computer);
+
+  /** Returns the hub that has given out this ticket, or throws FORBIDDEN. Never blocks. */
+  RankHub hubOf(String ticket, int rank);
 }

@@ -59,7 +59,8 @@ public record Caller(Person person, boolean lends, @Nullable String computer) {
             computer != null
                 && it.owner() != null
                 && run.job().isPresent()
-                && JoinedWorkers.include(it.owner().workerId(), computer))
+                && it.workers().stream()
+                    .anyMatch(worker -> JoinedWorkers.include(worker, computer)))
         .filter(it -> it.started() != null || it.number() == run.attemptNumber())
         .mapToInt(Attempt::number);
   }

@@ -1,7 +1,10 @@
 package io.trainyard.node.http;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RunMedia;
 import io.trainyard.contract.script.ScriptArchive;
@@ -13,6 +16,7 @@ import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptTraining;
 import io.trainyard.contract.team.Person;
+import io.trainyard.node.service.RankHub;
 import io.trainyard.node.service.Scripts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -91,5 +95,19 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   @Override
   public void removeFile(Sender sender, String name) {
     var _ = backend.answer("remove file " + name, Route.SCRIPT_FILE_STORE, ScriptFile.class);
+  }
+
+  @Override
+  public RankReport.Answer reportRanks(
+      Sender sender, RankReport report, @Nullable String computer) {
+    return backend.answer("ranks " + sender.runId(), Route.SCRIPT_RANKS, RankReport.Answer.class);
+  }
+
+  @Override
+  public RankHub hubOf(String ticket, int rank) {
+    if (!ticket.equals("echo")) {
+      throw new TrainyardException(ErrorCode.FORBIDDEN, "No script has this ticket.");
+    }
+    return (_, toRank) -> toRank;
   }
 }

@@ -2,9 +2,11 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     attempt of a script
  * @param lastIteration the last iteration that counts; null while the attempt is active or if
  *     unknown
+ * @param places the workers of a script with ranks, beginning with {@code worker}; else empty
  */
 public record Attempt(
     int number,
@@ -29,7 +32,8 @@ public record Attempt(
     @Nullable Long resumedFrom,
     @Nullable Instant startedAt,
     @Nullable Instant endedAt,
-    @Nullable Long lastIteration) {
+    @Nullable Long lastIteration,
+    List<RankPlace> places) {
 
   public enum Outcome {
     OPEN,
@@ -45,22 +49,60 @@ public record Attempt(
   }
 
   static Attempt open(int number, String worker, Instant at) {
-    return new Attempt(number, worker, null, Outcome.OPEN, null, at, null, null, null, null, null);
+    return open(number, worker, at, List.of());
+  }
+
+  static Attempt open(int number, String worker, Instant at, List<RankPlace> places) {
+    return new Attempt(
+        number, worker, null, Outcome.OPEN, null, at, null, null, null, null, null, places);
   }
 
   Attempt claimed(Owner by) {
     return new Attempt(
-        number, by.workerId(), by, Outcome.OWNED, why, openedAt, null, null, null, null, null);
+        number,
+        by.workerId(),
+        by,
+        Outcome.OWNED,
+        why,
+        openedAt,
+        null,
+        null,
+        null,
+        null,
+        null,
+        places);
   }
 
   Attempt started(Started event, Instant at) {
     return new Attempt(
-        number, worker, owner, outcome, why, openedAt, event, event.resumedFrom(), at, null, null);
+        number,
+        worker,
+        owner,
+        outcome,
+        why,
+        openedAt,
+        event,
+        event.resumedFrom(),
+        at,
+        null,
+        null,
+        places);
   }
 
   Attempt closed(Outcome how, @Nullable String reason, Instant at, @Nullable Long last) {
     return new Attempt(
-        number, worker, owner, how, reason, openedAt, started, resumedFrom, startedAt, at, last);
+        number,
+        worker,
+        owner,
+        how,
+        reason,
+        openedAt,
+        started,
+        resumedFrom,
+        startedAt,
+        at,
+        last,
+        places);
   }
 
   /** Trainyard does not know at which step a script goes on. */
@@ -68,7 +110,13 @@ public record Attempt(
     Long from = number == 1 ? resumedFrom : null;
     Long last = setAside ? Counting.SET_ASIDE : null;
     return new Attempt(
-        number, worker, owner, outcome, why, openedAt, started, from, startedAt, endedAt, last);
+        number, worker, owner, outcome, why, openedAt, started, from, startedAt, endedAt, last,
+        places);
+  }
+
+  /** The workers whose slots it takes. */
+  public List<String> workers() {
+    return places.isEmpty() ? List.of(worker) : places.stream().map(RankPlace::worker).toList();
   }
 
   /** Returns 0 unless it has started and ended. */

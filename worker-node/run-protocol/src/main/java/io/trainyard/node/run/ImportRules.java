@@ -14,6 +14,7 @@ import io.trainyard.contract.script.Secrets;
 import io.trainyard.node.run.JournalReducer.Transition;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
@@ -158,7 +159,8 @@ final class ImportRules {
         view.resumedFrom(),
         view.startedAt(),
         view.endedAt(),
-        view.lastIteration());
+        view.lastIteration(),
+        Objects.requireNonNullElse(view.places(), List.of()));
   }
 
   /** Gives its model those labels that no other model has. */

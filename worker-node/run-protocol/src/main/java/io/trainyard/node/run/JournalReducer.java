@@ -14,7 +14,10 @@ import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.ScriptRunSpec;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.search.Trial;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -136,7 +139,8 @@ public final class JournalReducer {
         || opened.attempt() != run.attemptNumber() + 1) {
       return context.ignored("the run is queued");
     }
-    Attempt attempt = Attempt.open(opened.attempt(), opened.worker(), context.appendedAt());
+    List<RankPlace> places = Objects.requireNonNullElse(opened.places(), List.of());
+    Attempt attempt = Attempt.open(opened.attempt(), opened.worker(), context.appendedAt(), places);
     RunPhase open = queued.open(opened.attempt(), opened.worker(), context.entry().offset());
     Run next = run.with(run.attempts().plus(attempt));
     return context.entered(

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
@@ -124,6 +125,21 @@ public record Run(
   /** Returns empty unless it is a script that the cluster runs. */
   public Optional<ScriptJob> job() {
     return spec().asScript().map(ScriptSpec::job);
+  }
+
+  /** Returns empty unless it is a script that runs as ranks. */
+  public Optional<RankOptions> ranks() {
+    return job().map(ScriptJob::ranks);
+  }
+
+  /** Whether its ranks have started. Then only the master ends it, once it has heard from all. */
+  public boolean hasRunningRanks() {
+    return ranks().isPresent() && phase() instanceof RunPhase.Owned owned && owned.started();
+  }
+
+  /** How many workers it needs at the same time. */
+  public int neededWorkers() {
+    return ranks().map(RankOptions::workers).orElse(1);
   }
 
   public boolean hasEnded() {

@@ -107,9 +107,10 @@ public record RunRegistry(
     return queued.inOrder(this::countOnWorkers);
   }
 
-  /** Returns the number of runs with an open or owned attempt, by {@link Run#person}. */
+  /** Returns the number of slots that open and owned attempts take, by {@link Run#person}. */
   public Map<String, Long> countOnWorkers() {
-    return dispatchedRuns().collect(Collectors.groupingBy(Run::person, Collectors.counting()));
+    return dispatchedRuns()
+        .collect(Collectors.groupingBy(Run::person, Collectors.summingLong(Run::neededWorkers)));
   }
 
   /** Returns the registry at a later offset, after a record that had no effect. */

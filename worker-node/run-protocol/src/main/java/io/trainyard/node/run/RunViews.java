@@ -146,6 +146,7 @@ public final class RunViews {
         attempt.resumedFrom(),
         attempt.lastIteration(),
         started == null ? null : started.metrics(),
-        started == null ? null : started.logs());
+        started == null ? null : started.logs(),
+        attempt.places().isEmpty() ? null : attempt.places());
   }
 }

@@ -172,11 +172,18 @@ public final class ScriptRules {
     return new RunError(FAILED, reason.sentence(), null, reason);
   }
 
-  /** R17: a script that has ended gets a further attempt. */
+  /** R17: a script that has ended, or whose ranks have lost a worker, gets a further attempt. */
   private static Transition resume(
       RunEventContext context, ScriptView script, ScriptEvent.ScriptResumed event) {
-    Run run = context.run();
-    if (!run.hasEnded()
+    boolean restarts =
+        context.run().hasRunningRanks()
+            && context.run().phase() instanceof RunPhase.Owned owned
+            && owned.intent() == RunPhase.Intent.RUN;
+    Run run =
+        restarts
+            ? context.withClosedAttempt(Attempt.Outcome.LOST, "a worker was lost", null)
+            : context.run();
+    if (!(run.hasEnded() || restarts)
         || run.submission().origin() != null
         || run.attemptNumber() != event.resumption().afterAttempt()) {
       return context.rejected("it was imported, or has been resumed already");

@@ -22,6 +22,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.run.TrainingSpec;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
@@ -29,6 +30,7 @@ import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.node.testing.SampleRecords;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a journal event by event and keeps the resulting run registry. */
@@ -93,8 +95,14 @@ public final class RunScenario {
     return then(Submitted.of(runId, scriptSpec(person, gpus), "hash"));
   }
 
+  public RunScenario ranks(String runId, String person, RankOptions ranks) {
+    ScriptSpec alone = scriptSpec(person, 0).script();
+    ScriptSpec script = alone.withJob(Objects.requireNonNull(alone.job()).with(ranks));
+    return then(Submitted.of(runId, new ScriptRunSpec(script, null, List.of(), person), "hash"));
+  }
+
   public static ScriptRunSpec scriptSpec(String person, int gpus) {
-    ScriptJob job = new ScriptJob("0".repeat(64), null, gpus, null, null, null);
+    ScriptJob job = new ScriptJob("0".repeat(64), null, gpus, null, null, null, null);
     ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), null, null, job, null);
     return new ScriptRunSpec(script, null, List.of(), person);
   }

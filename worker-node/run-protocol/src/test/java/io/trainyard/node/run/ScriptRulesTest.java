@@ -150,7 +150,7 @@ class ScriptRulesTest {
   @Test
   void anImportedScriptLosesItsJob() {
     scenario
-        .then(RunScenario.script("q", new ScriptJob(FIRST, SECOND, 1, null, null, null)))
+        .then(RunScenario.script("q", new ScriptJob(FIRST, SECOND, 1, null, null, null, null)))
         .then(new CancelRequested("q", null, null));
     assertThat(RunBlobIds.of(scenario.registry())).containsOnly(FIRST, SECOND);
 

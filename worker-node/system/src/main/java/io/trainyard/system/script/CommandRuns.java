@@ -2,8 +2,6 @@ package io.trainyard.system.script;
 
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
-import io.trainyard.contract.script.ScriptReceipt;
-import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptTraining;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +107,8 @@ final class CommandRuns implements AutoCloseable {
     Spool spool = Spool.lock(folder).orElseThrow(() -> new IOException(folder + " is in use"));
     ScriptSink sink = new FurtherSink(number, first.sink(), first.sender());
     if (number > ScriptTraining.MAX_NUMBER) {
-      sink = new Discarded();
+      // It must neither fail nor spoil another run.
+      sink = ScriptSink.DISCARDING;
       first.sender().say("A command can have 100 runs, so its further trainings are left out.");
     }
     Training training = new Training(first.sibling(spool, sink));
@@ -156,19 +155,5 @@ final class CommandRuns implements AutoCloseable {
   @Override
   public void close() {
     trainings.reversed().forEach(training -> training.run.sender().close());
-  }
-
-  /** Takes the trainings beyond the limit, which must neither fail nor spoil another run. */
-  private static final class Discarded implements ScriptSink {
-    @Override
-    public ScriptReceipt report(ScriptReport report) {
-      return new ScriptReceipt(Long.MAX_VALUE, RunState.RUNNING, List.of(), List.of());
-    }
-
-    @Override
-    public void storeFile(String name, Path content) {}
-
-    @Override
-    public void end(ScriptEnd end) {}
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.script.ScriptEnd;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -13,8 +14,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out why a script has ended. Thread-safe. */
-final class ExitReason {
-  private static final Pattern RANK = Pattern.compile("^\\[rank\\d{1,5}]: ?");
+public final class ExitReason {
+  /** Begins the lines of a rank. */
+  public static final Pattern RANK = Pattern.compile("^\\[rank(\\d{1,5})]: ?");
+
+  /** The last line of Trainyard's launcher of ranks. */
+  private static final Pattern FAILED_RANK =
+      Pattern.compile("trainyard: Rank (\\d{1,2}) has failed\\.");
+
   private static final Pattern SIGNALLED_RANK =
       Pattern.compile("failed \\(exitcode: -(\\d{1,2})\\) local_rank: (\\d+)");
 
@@ -30,6 +37,7 @@ final class ExitReason {
   private final Set<String> inTraceback = new HashSet<>();
   private @Nullable ScriptEnd told;
   private @Nullable String signalledRank;
+  private String failedRank = "";
   private String last = "";
   private boolean ignored;
 
@@ -42,7 +50,10 @@ final class ExitReason {
     Matcher prefix = RANK.matcher(printed);
     String rank = prefix.lookingAt() ? prefix.group() : "";
     String line = printed.substring(rank.length());
-    if (line.startsWith("  File \"")) {
+    Matcher failed = FAILED_RANK.matcher(printed);
+    if (failed.matches()) {
+      failedRank = "[rank" + failed.group(1) + "]: ";
+    } else if (line.startsWith("  File \"")) {
       inTraceback.add(rank);
     } else if (line.startsWith("Exception ignored")) {
       ignored = true;
@@ -67,14 +78,29 @@ final class ExitReason {
     }
   }
 
+  public static boolean isConsequence(String reason) {
+    return CONSEQUENCE.matcher(reason).find();
+  }
+
+  /** If Trainyard has started several ranks here, the reason begins with the one that failed. */
   synchronized ScriptEnd of(int code) {
+    ScriptEnd end = withoutRank(code);
+    if (failedRank.isEmpty() || end.state() != RunState.FAILED) {
+      return end;
+    }
+    String own = code == 1 ? exceptions.getOrDefault(failedRank, end.reason()) : end.reason();
+    return new ScriptEnd(
+        end.state(), failedRank + Objects.requireNonNullElse(own, "Exit code " + code + "."), code);
+  }
+
+  private ScriptEnd withoutRank(int code) {
     if (code == 0) {
       return new ScriptEnd(RunState.SUCCEEDED, null, code);
     } else if (code == 130 || code == INTERRUPTED_ON_WINDOWS) {
       return new ScriptEnd(RunState.CANCELLED, null, code);
     } else if (told != null) {
       String reason = told.reason();
-      boolean follows = code == 1 && reason != null && CONSEQUENCE.matcher(reason).find();
+      boolean follows = code == 1 && reason != null && isConsequence(reason);
       return new ScriptEnd(told.state(), follows ? cause().orElse(reason) : reason, code);
     }
     return new ScriptEnd(RunState.FAILED, reason(code), code);

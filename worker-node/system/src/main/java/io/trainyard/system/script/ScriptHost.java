@@ -143,6 +143,11 @@ public final class ScriptHost implements AutoCloseable {
     stopped.complete(why);
   }
 
+  /** Completes when the script is to stop, also because the master says so. */
+  public CompletableFuture<ScriptEnd> whenStopped() {
+    return stopped.copy();
+  }
+
   /** Gives the processes this much time between the request to end and being killed. */
   public void setGrace(Duration timeToSave) {
     grace = timeToSave;

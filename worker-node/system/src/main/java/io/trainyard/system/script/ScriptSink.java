@@ -2,13 +2,16 @@ package io.trainyard.system.script;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptTraining;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +22,21 @@ import java.util.function.Consumer;
  * 403, 429 or at least 500 makes the caller try again; any other is a refusal.
  */
 public interface ScriptSink {
+  /** Takes a training that gets no run. */
+  ScriptSink DISCARDING =
+      new ScriptSink() {
+        @Override
+        public ScriptReceipt report(ScriptReport report) {
+          return new ScriptReceipt(Long.MAX_VALUE, RunState.RUNNING, List.of(), List.of());
+        }
+
+        @Override
+        public void storeFile(String name, Path content) {}
+
+        @Override
+        public void end(ScriptEnd end) {}
+      };
+
   /** A run at the master. */
   record Named(String id, String name) {
     public static Named of(RunView run) {
@@ -39,6 +57,11 @@ public interface ScriptSink {
   ScriptReceipt report(ScriptReport report);
 
   void storeFile(String name, Path content);
+
+  /** Only the sink of a queued script's first run knows ranks. */
+  default RankReport.Answer reportRanks(RankReport report) {
+    throw new TrainyardException(ErrorCode.INVALID_REQUEST, "It has no ranks.");
+  }
 
   /** Only the sink of a queued script's first run removes files. */
   default void removeFile(String name) {

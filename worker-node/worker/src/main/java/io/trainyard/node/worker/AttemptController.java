@@ -6,6 +6,8 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
@@ -59,6 +61,8 @@ final class AttemptController implements TrainingSessionListener {
    */
   private final boolean script;
 
+  private final boolean hasRanks;
+
   private SteeringList steering = SteeringList.NONE;
   private @Nullable StopReason stopReason;
   private @Nullable SessionOutcome outcome;
@@ -77,6 +81,8 @@ final class AttemptController implements TrainingSessionListener {
     this.suspendedSeconds = context.suspendedSeconds();
 
     this.script = attemptSpec.spec() instanceof ScriptRunSpec;
+    this.hasRanks =
+        attemptSpec.spec().asScript().map(ScriptSpec::job).map(ScriptJob::ranks).isPresent();
     this.session = context.dependencies().backend().start(attemptSpec, this);
   }
 
@@ -267,7 +273,8 @@ final class AttemptController implements TrainingSessionListener {
       return;
     }
     terminalEventAppended = true;
-    if (stopReason == StopReason.SUPERSEDED) {
+    // The master ends a script with ranks, once it has heard from all of its workers.
+    if (stopReason == StopReason.SUPERSEDED || (hasRanks && started)) {
       onEnd.run();
     } else {
       appender.append(

@@ -11,6 +11,7 @@ final class Slot {
   private @Nullable Task task;
   private @Nullable AttemptController attempt;
   private boolean open;
+  private boolean claims;
 
   Slot(Runnable onChange) {
     this.onChange = onChange;
@@ -34,7 +35,15 @@ final class Slot {
       return false;
     }
     task = claimed;
+    claims = true;
     return true;
+  }
+
+  /** The same for the ranks of a script that another worker has claimed. */
+  synchronized boolean takeWithoutClaim(Task ofOther) {
+    boolean taken = take(ofOther);
+    claims &= !taken;
+    return taken;
   }
 
   synchronized void setAttempt(AttemptController started) {
@@ -64,7 +73,7 @@ final class Slot {
 
   /** Returns the run whose claim is undecided. */
   synchronized List<String> undecidedClaims() {
-    return task == null || attempt != null ? List.of() : List.of(task.runId());
+    return task == null || attempt != null || !claims ? List.of() : List.of(task.runId());
   }
 
   synchronized int freeSlots() {

@@ -33,6 +33,7 @@ public final class WorkerCore {
   private final HeartbeatScheduler heartbeats;
   private final Slot slot;
   private final TaskClaimer taskClaimer;
+  private final FurtherRanks furtherRanks;
   private final CompletableFuture<Void> shutdownDone = new CompletableFuture<>();
   private volatile List<Integer> partitions = List.of();
 
@@ -67,6 +68,7 @@ public final class WorkerCore {
     this.heartbeats = new HeartbeatScheduler(executor, dependencies.heartbeats(), this::heartbeat);
     this.slot = new Slot(this::slotChanged);
     this.taskClaimer = new TaskClaimer(context, owner, slot, this::startAttempt);
+    this.furtherRanks = new FurtherRanks(context, owner, slot);
     dependencies
         .journal()
         .listen((entry, decision, registry) -> executor.execute(() -> registryChanged(registry)));
@@ -111,6 +113,7 @@ public final class WorkerCore {
     slot.close();
     executor.execute(() -> {
       slot.attempt().ifPresent(attempt -> attempt.stop(StopReason.SHUTDOWN));
+      furtherRanks.session().ifPresent(TrainingSession::saveAndStop);
       completeShutdown();
     });
     return shutdownDone;
@@ -141,7 +144,9 @@ public final class WorkerCore {
   }
 
   public Optional<RunProgress> progress() {
-    return slot.attempt().map(AttemptController::progress);
+    return slot.attempt()
+        .map(AttemptController::progress)
+        .or(() -> furtherRanks.session().map(TrainingSession::progress));
   }
 
   /** Number of events not applied yet at the last known journal end. */
@@ -164,6 +169,7 @@ public final class WorkerCore {
       return;
     }
     slot.attempt().ifPresent(attempt -> attempt.registryChanged(registry));
+    furtherRanks.update(registry);
     helpIfFree(registry);
   }
 
@@ -178,6 +184,8 @@ public final class WorkerCore {
   }
 
   private void tick() {
+    furtherRanks.update(dependencies.journal().registry());
+    furtherRanks.session().ifPresent(TrainingSession::recheckPermission);
     helpIfFree(dependencies.journal().registry());
     if (dependencies.journal().needsUpgrade() && slot.isOpen()) {
       LOG.error("UPGRADE NEEDED: accepting no more runs");

@@ -166,7 +166,18 @@ class NetworkViewTest {
     feed.updateAttempts(
         List.of(
             new AttemptView(
-                2, "worker-2", "OWNED", null, Instant.EPOCH, null, null, 30L, null, place, place)));
+                2,
+                "worker-2",
+                "OWNED",
+                null,
+                Instant.EPOCH,
+                null,
+                null,
+                30L,
+                null,
+                place,
+                place,
+                null)));
     deliver();
 
     assertThat(texts()).contains("step 30").doesNotContain(VANISHING.text());

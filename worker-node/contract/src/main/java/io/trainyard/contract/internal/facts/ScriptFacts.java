@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.facts;
 
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptView;
@@ -35,11 +36,14 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
   private List<Fact> ofRun() {
     ScriptSpec spec = script.spec();
     ScriptJob job = spec.job();
+    RankOptions ranks = job == null ? null : job.ranks();
     return Stream.of(
             fact("command", spec.commandLine()),
             fact(job == null ? "computer" : "queuedOn", spec.computer()),
             fact("commit", spec.commit()),
             fact("gpus", job == null || job.gpus() == 0 ? null : job.gpus()),
+            fact("ranks", ranks == null ? null : ranks.worldSize()),
+            fact("restarts", ranks == null || ranks.restarts() == 0 ? null : ranks.restarts()),
             fact("exitCode", script.exitCode()),
             fact("unsent", unsent().orElse(null)))
         .filter(fact -> !fact.value().isEmpty())

@@ -1,12 +1,13 @@
 package io.trainyard.node.master.assignment;
 
 import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.choice.ClusterThreads;
 import io.trainyard.node.config.JoinedWorkers;
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.Run;
-import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +27,22 @@ final class QueueAssignment {
 
   private QueueAssignment() {}
 
-  record PlannedAttempt(Run run, int attempt, Heartbeat.OfWorker worker, String datasetId) {}
+  /** Only a script with ranks can have more than one worker. */
+  record PlannedAttempt(Run run, int attempt, List<Heartbeat.OfWorker> workers, String datasetId) {
+    Heartbeat.OfWorker worker() {
+      return workers.getFirst();
+    }
+
+    AttemptOpened event() {
+      List<RankPlace> places = workers.stream().map(ScriptPlaces::placeOf).toList();
+      return new AttemptOpened(
+          run.id(),
+          attempt,
+          worker().owner().workerId(),
+          datasetId,
+          run.ranks().isPresent() ? places : null);
+    }
+  }
 
   /**
    * Assigns the queued runs, in the order of the queue, to free slots.
@@ -54,8 +70,10 @@ final class QueueAssignment {
       if (event.isEmpty()) {
         undecided.add(runId);
       } else if (event.get() instanceof JournalEvent.AttemptOpened opened) {
-        free.merge(opened.worker(), -1, Integer::sum);
-        scripts.take(opened.worker(), registry.find(runId).orElseThrow());
+        for (String worker : workersOf(opened)) {
+          free.merge(worker, -1, Integer::sum);
+          scripts.take(worker, registry.find(runId).orElseThrow());
+        }
       }
     }
     List<PlannedAttempt> attempts = new ArrayList<>();
@@ -72,20 +90,39 @@ final class QueueAssignment {
         continue;
       }
       String dataset = ready.apply(run).orElse(null);
-      if (dataset != null) {
-        idle.stream()
-            .filter(worker -> scripts.fits(worker, run))
-            .min(workerPreference(run, busySlots(workers, free)))
-            .ifPresentOrElse(
-                worker -> {
-                  attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset));
-                  free.merge(worker.owner().workerId(), -1, Integer::sum);
-                  scripts.take(worker.owner().workerId(), run);
-                },
-                () -> scripts.keepFor(run));
+      if (dataset != null && scripts.countFitting(idle, run) >= run.neededWorkers()) {
+        List<Heartbeat.OfWorker> chosen = take(run, workers, free, scripts);
+        attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, chosen, dataset));
+      } else if (dataset != null) {
+        scripts.keepFor(run).forEach(worker -> free.put(worker.owner().workerId(), 0));
       }
     }
     return attempts;
+  }
+
+  private static List<String> workersOf(AttemptOpened opened) {
+    List<RankPlace> places = opened.places();
+    return places == null
+        ? List.of(opened.worker())
+        : places.stream().map(RankPlace::worker).toList();
+  }
+
+  /** Takes one worker after the other, so that each prefers a computer without the earlier ones. */
+  private static List<Heartbeat.OfWorker> take(
+      Run run, List<Heartbeat.OfWorker> workers, Map<String, Integer> free, ScriptPlaces scripts) {
+    List<Heartbeat.OfWorker> chosen = new ArrayList<>();
+    while (chosen.size() < run.neededWorkers()) {
+      Heartbeat.OfWorker worker =
+          workers.stream()
+              .filter(it -> free.getOrDefault(it.owner().workerId(), 0) > 0)
+              .filter(it -> !chosen.contains(it) && scripts.fits(it, run))
+              .min(workerPreference(run, busySlots(workers, free)))
+              .orElseThrow();
+      chosen.add(worker);
+      free.merge(worker.owner().workerId(), -1, Integer::sum);
+      scripts.take(worker.owner().workerId(), run);
+    }
+    return chosen;
   }
 
   /**
@@ -97,7 +134,7 @@ final class QueueAssignment {
       Run run, Map<String, Integer> busy) {
     String lastWorker =
         run.lastAttempt()
-            .filter(last -> FAILED_OUTCOMES.contains(last.outcome()))
+            .filter(last -> FAILED_OUTCOMES.contains(last.outcome()) && last.workers().size() == 1)
             .map(Attempt::worker)
             .orElse("");
     return Comparator.<Heartbeat.OfWorker, Boolean>comparing(
@@ -138,7 +175,10 @@ final class QueueAssignment {
   static Map<String, Integer> unassignedSlots(
       RunRegistry registry, List<Heartbeat.OfWorker> workers) {
     Map<String, Integer> taken = new HashMap<>();
-    registry.dispatchedRuns().forEach(run -> taken.merge(workerOf(run.phase()), 1, Integer::sum));
+    registry
+        .dispatchedRuns()
+        .flatMap(run -> workersOf(run).stream())
+        .forEach(worker -> taken.merge(worker, 1, Integer::sum));
     Map<String, Integer> free = new HashMap<>();
     for (Heartbeat.OfWorker worker : workers) {
       String id = worker.owner().workerId();
@@ -152,10 +192,8 @@ final class QueueAssignment {
     return free;
   }
 
-  static String workerOf(RunPhase phase) {
-    if (phase instanceof RunPhase.Open open) {
-      return open.worker();
-    }
-    return phase instanceof RunPhase.Owned owned ? owned.owner().workerId() : "";
+  /** For a run with an open or owned attempt. */
+  static List<String> workersOf(Run run) {
+    return run.lastAttempt().orElseThrow().workers();
   }
 }

@@ -1,7 +1,6 @@
 package io.trainyard.node.master.assignment;
 
 import io.trainyard.contract.journal.JournalEvent;
-import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Heartbeat;
@@ -93,14 +92,12 @@ public final class RunScheduler {
   }
 
   private void open(QueueAssignment.PlannedAttempt attempt, RunRegistry registry) {
-    String workerId = attempt.worker().owner().workerId();
     RunError failure = waitReasons.failure(attempt.run()).orElse(null);
     Estimate earlier =
         waitReasons.earlierEstimate(attempt.run(), attempt.datasetId(), registry).orElse(null);
     Integer continuedEpoch = registry.continuedEpoch(attempt.run()).orElse(null);
     decisions.append(
-        new AttemptOpened(attempt.run().id(), attempt.attempt(), workerId, attempt.datasetId()),
-        openedAt -> send(attempt, openedAt, failure, earlier, continuedEpoch));
+        attempt.event(), openedAt -> send(attempt, openedAt, failure, earlier, continuedEpoch));
   }
 
   /**

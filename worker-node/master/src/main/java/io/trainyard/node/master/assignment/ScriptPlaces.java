@@ -3,6 +3,7 @@ package io.trainyard.node.master.assignment;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.choice.ClusterThreads;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which workers can take a queued script, and the GPUs that scripts have taken. For one thread. */
@@ -26,18 +29,54 @@ final class ScriptPlaces {
   private final Map<String, Integer> takenGpus = new HashMap<>();
 
   ScriptPlaces(RunRegistry registry, List<Heartbeat.OfWorker> workers) {
+    this(registry, workers, _ -> true);
+  }
+
+  /** Only the counted runs take GPUs. */
+  private ScriptPlaces(
+      RunRegistry registry, List<Heartbeat.OfWorker> workers, Predicate<Run> counted) {
     this.registry = registry;
     this.workers = workers;
-    registry.dispatchedRuns().forEach(run -> take(QueueAssignment.workerOf(run.phase()), run));
+    registry
+        .dispatchedRuns()
+        .filter(counted)
+        .forEach(run -> QueueAssignment.workersOf(run).forEach(worker -> take(worker, run)));
+  }
+
+  /** Counts the workers that could run it together if no other run were there. */
+  static int countAble(RunRegistry registry, List<Heartbeat.OfWorker> workers, Run run) {
+    return new ScriptPlaces(registry, workers, _ -> false).countFitting(workers, run);
+  }
+
+  /** Counts those of these workers that fit at the same time, although some share their GPUs. */
+  int countFitting(List<Heartbeat.OfWorker> candidates, Run run) {
+    return candidates.stream()
+        .filter(worker -> fits(worker, run))
+        .collect(Collectors.groupingBy(ClusterThreads::sharers))
+        .values()
+        .stream()
+        .mapToInt(same ->
+            gpusOf(run) == 0
+                ? same.size()
+                : Math.min(same.size(), freeGpus(same.getFirst()) / gpusOf(run)))
+        .sum();
+  }
+
+  private int freeGpus(Heartbeat.OfWorker worker) {
+    return Math.max(0, gpusOf(worker) - takenGpus.getOrDefault(ClusterThreads.sharers(worker), 0));
+  }
+
+  static RankPlace placeOf(Heartbeat.OfWorker worker) {
+    String id = worker.owner().workerId();
+    return new RankPlace(id, Optional.ofNullable(worker.computer()).map(Computer::name).orElse(id));
   }
 
   /** Whether the worker may run the script, and has enough free GPUs. True for other runs. */
   boolean fits(Heartbeat.OfWorker worker, Run run) {
-    int free = gpusOf(worker) - takenGpus.getOrDefault(ClusterThreads.sharers(worker), 0);
     return !run.isScript()
         || (allows(worker, run)
             && offerOf(worker).obstacle() == null
-            && gpusOf(run) <= Math.max(0, free));
+            && gpusOf(run) <= freeGpus(worker));
   }
 
   void take(String workerId, Run run) {
@@ -54,30 +93,46 @@ final class ScriptPlaces {
 
   /**
    * Keeps GPUs for a script whose turn it is, or scripts that need fewer would pass it for ever.
+   * Returns the workers that later runs must leave to it for the same reason.
    */
-  void keepFor(Run run) {
-    if (gpusOf(run) > 0) {
+  List<Heartbeat.OfWorker> keepFor(Run run) {
+    if (run.neededWorkers() > 1) {
+      return waitsOnlyForLaterRuns(run) ? able(run) : List.of();
+    } else if (gpusOf(run) > 0) {
       able(run).stream()
           .min(Comparator.comparing(worker -> worker.owner().workerId()))
           .ifPresent(worker -> take(worker, run));
     }
+    return List.of();
+  }
+
+  /** While it must wait for an earlier run anyway, which may take days, others can pass it. */
+  private boolean waitsOnlyForLaterRuns(Run run) {
+    Predicate<Run> earlier =
+        other ->
+            !isPausableTrial(other)
+                && other.lastAttempt().orElseThrow().openedAt().isBefore(run.since());
+    List<Heartbeat.OfWorker> others =
+        workers.stream().filter(worker -> runsOn(worker).noneMatch(earlier)).toList();
+    return new ScriptPlaces(registry, workers, earlier).countFitting(others, run)
+        >= run.neededWorkers();
   }
 
   /** Whether the run could start if the trials of searches made room. */
   boolean waitsOnlyForTrials(Run run) {
-    return !run.isScript()
-        || workers.stream().anyMatch(worker -> fits(worker, run) && !hasRunOfUser(worker));
+    List<Heartbeat.OfWorker> yielding =
+        workers.stream().filter(it -> runsOn(it).allMatch(ScriptPlaces::isPausableTrial)).toList();
+    return !run.isScript() || countFitting(yielding, run) >= run.neededWorkers();
   }
 
-  /** A script counts also as a trial, because it cannot pause. */
-  private boolean hasRunOfUser(Heartbeat.OfWorker worker) {
-    return runsOn(worker).anyMatch(run -> run.submission().trial() == null || run.isScript());
+  private static boolean isPausableTrial(Run run) {
+    return run.submission().trial() != null && !run.isScript();
   }
 
   private Stream<Run> runsOn(Heartbeat.OfWorker worker) {
     return registry
         .dispatchedRuns()
-        .filter(run -> QueueAssignment.workerOf(run.phase()).equals(worker.owner().workerId()));
+        .filter(run -> QueueAssignment.workersOf(run).contains(worker.owner().workerId()));
   }
 
   StateExplanation explain(Run run) {
@@ -90,6 +145,11 @@ final class ScriptPlaces {
       return offerOf(able.get(0)).obstacle() == ScriptOffer.Obstacle.DISK_FULL
           ? StateExplanation.of(ReasonCode.SCRIPT_DISK_FULL)
           : StateExplanation.of(ReasonCode.SCRIPT_HELD);
+    } else if (run.neededWorkers() > 1) {
+      int count = countAble(registry, workers, run);
+      return count < run.neededWorkers()
+          ? StateExplanation.of(ReasonCode.SCRIPT_FEW_WORKERS, run.neededWorkers(), count)
+          : StateExplanation.of(ReasonCode.SCRIPT_WORKERS_BUSY, run.neededWorkers());
     } else if (able.stream().noneMatch(worker -> fits(worker, run))) {
       return StateExplanation.of(ReasonCode.SCRIPT_GPUS_BUSY, gpusOf(run));
     }

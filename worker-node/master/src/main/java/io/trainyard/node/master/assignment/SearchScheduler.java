@@ -8,6 +8,7 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.search.SearchPlan;
 import io.trainyard.node.search.SearchPlan.Capacity;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -63,6 +64,8 @@ public final class SearchScheduler {
             .flatMap(runId -> registry.find(runId).stream())
             .filter(run -> waitReasons.readyDataset(run).isPresent())
             .filter(scripts::waitsOnlyForTrials)
+            // A script with ranks counts once for each of its workers.
+            .flatMap(run -> Collections.nCopies(run.neededWorkers(), run).stream())
             .toList();
     return new Capacity(
         () -> countFreeSlots(registry) - ready.size(),

@@ -126,7 +126,12 @@ public record WaitReasons(
     if (run.isScript()) {
       return new ScriptPlaces(registry, up).explain(run);
     }
-    long busy = Math.min(registry.dispatched().size(), live);
+    long busy = Math.min(registry.dispatchedRuns().mapToLong(Run::neededWorkers).sum(), live);
     return StateExplanation.of(ReasonCode.NO_FREE_WORKER, busy, live, registry.countAhead(run));
+  }
+
+  /** Counts the workers that could run a script together if no other run were there. */
+  public int countAbleWorkers(Run run, RunRegistry registry) {
+    return ScriptPlaces.countAble(registry, workers.up(), run);
   }
 }

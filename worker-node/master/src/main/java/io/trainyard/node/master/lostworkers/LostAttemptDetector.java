@@ -94,6 +94,10 @@ public final class LostAttemptDetector {
 
   private Optional<String> lossReason(RunRegistry registry, String runId, RunPhase.Owned owned) {
     Owner owner = owned.owner();
+    if (registry.find(runId).orElseThrow().hasRunningRanks()) {
+      // RankGroups watches all of its workers alike.
+      return stopTimeouts.findExpired(runId, owned, /* saving= */ false);
+    }
     if (workers.hasExited(owner)) {
       return Optional.of(EndReasons.PROCESS_ENDED);
     }

@@ -6,6 +6,8 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.script.RankOptions;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.master.ManualTimer;
@@ -75,6 +77,45 @@ class QueuedScriptsTest {
   }
 
   @Test
+  void ranksStartTogetherOnDifferentComputersAndTakeAllTheirSlots() {
+    computer("desk", 2, 0, "alice");
+    computer("lab", 1, 0, "alice");
+    computer("closed", 1, 0);
+    scenario.ranks("two", "alice", RankOptions.of(2, 0, 0, false));
+    JournalEvent.AttemptOpened opened = planned().getFirst().event();
+    assertThat(opened.places()).extracting(RankPlace::computer).containsExactly("desk", "lab");
+
+    scenario.then(opened).script("a", "alice", 0).script("b", "alice", 0);
+    assertThat(plan()).containsExactly("a on desk-worker-2");
+    assertThat(scenario.registry().countOnWorkers()).containsEntry("alice", 2L);
+  }
+
+  @Test
+  void ranksWithTooFewWorkersHoldUpNobody() {
+    computer("lab", 2, 0, "alice");
+    scenario.ranks("three", "alice", RankOptions.of(3, 0, 0, false)).script("one", "alice", 0);
+
+    assertThat(plan()).containsExactly("one on lab-worker-1");
+    assertThat(reason("three")).startsWith("waits for 3 workers, but only 2 can run it");
+  }
+
+  @Test
+  void othersPassRanksOnlyWhileTheseWaitForAnEarlierRun() {
+    computer("lab", 2, 0, "alice");
+    scenario.script("earlier", "alice", 0).then(planned().getFirst().event());
+    scenario.ranks("two", "alice", RankOptions.of(2, 0, 0, false)).script("passes", "alice", 0);
+    assertThat(plan()).containsExactly("passes on lab-worker-2");
+
+    scenario.then(planned().getFirst().event()).script("later", "alice", 0);
+    scenario.then(new JournalEvent.CancelRequested("earlier", null, null));
+    assertThat(plan()).isEmpty();
+    assertThat(reason("two")).isEqualTo("waits until 2 workers are free at the same time");
+
+    scenario.then(new JournalEvent.CancelRequested("passes", null, null));
+    assertThat(plan()).containsExactly("two on lab-worker-1");
+  }
+
+  @Test
   void nobodyHelpsAScript() {
     Owner owner = scenario.worker("worker-1");
     scenario.script("a", "alice", 0).opened("a", 1).claimed("a", owner);
@@ -96,14 +137,13 @@ class QueuedScriptsTest {
     }
   }
 
-  private List<String> plan() {
+  private List<QueueAssignment.PlannedAttempt> planned() {
     return QueueAssignment.plan(
-            scenario.registry(),
-            workers,
-            run -> false,
-            run -> Optional.of(""),
-            id -> Optional.empty())
-        .stream()
+        scenario.registry(), workers, run -> false, run -> Optional.of(""), id -> Optional.empty());
+  }
+
+  private List<String> plan() {
+    return planned().stream()
         .map(attempt -> attempt.run().id() + " on " + attempt.worker().owner().workerId())
         .toList();
   }

@@ -4,6 +4,8 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankOptions;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
@@ -47,6 +49,8 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             executors.scripts(),
             request ->
                 scripts.archive(request.pathParameter("archive"), request.admission().submitter()))
+        .onExecutor(Route.SCRIPT_RANKS, executors.scripts(), this::reportRanks)
+        .onEventLoop(Route.HUB, new HubRoute(scripts)::connect)
         .onExecutor(Route.RUN_RESUME, executors.scripts(), this::resume)
         .withoutContent(
             Route.SCRIPT_FILE_REMOVE,
@@ -69,6 +73,11 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             .map(earlier -> scripts.beginAgain(runs.idOf(earlier), script, person, key))
             .orElseGet(() -> scripts.begin(script, person, key));
     return RouteResponse.accepted(run).withLocation(Route.RUN.with(run.runId()));
+  }
+
+  private RankReport.Answer reportRanks(RouteRequest request) {
+    String computer = request.admission().caller().computer();
+    return scripts.reportRanks(sender(request), request.json(RankReport.class), computer);
   }
 
   private RouteResponse resume(RouteRequest request) {
@@ -117,7 +126,8 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
   }
 
   private Scripts.Sender sender(RouteRequest request) {
-    return new Scripts.Sender(run(request), attempt(request));
+    int place = request.intParameter("place", 0, 0, RankOptions.MAX_RANKS - 1);
+    return new Scripts.Sender(run(request), attempt(request), place);
   }
 
   static @Nullable Integer attempt(RouteRequest request) {

@@ -1,21 +1,29 @@
 package io.trainyard.system.script.queue;
 
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the owner of a computer has agreed to. Its file has a line for each person, for each folder
- * and for the sandbox. Nodes only read it.
+ * What the owner of a computer has agreed to. Its file has a line for each person, for each folder,
+ * for each address and for the sandbox. Nodes only read it.
  *
  * @param people whose scripts this computer runs
  * @param needsSandbox whether the owner was promised one
+ * @param direct for some people, the address at which their ranks may listen without encryption
  */
-public record ScriptPermission(List<String> people, boolean needsSandbox, List<Folder> folders) {
+public record ScriptPermission(
+    List<String> people, boolean needsSandbox, List<Folder> folders, Map<String, String> direct) {
   private static final String SANDBOX = "sandbox\trequired";
 
   /**
@@ -55,31 +63,54 @@ public record ScriptPermission(List<String> people, boolean needsSandbox, List<F
               .map(line -> line.split("\t"))
               .filter(it -> it.length == 4)
               .map(it -> new Folder(it[0], it[1].equals("write"), Path.of(it[2]), Path.of(it[3])))
-              .toList());
+              .toList(),
+          lines.stream()
+              .map(line -> line.split("\t"))
+              .filter(it -> it.length == 3 && it[1].equals("direct"))
+              .collect(Collectors.toMap(it -> it[0], it -> it[2], (_, later) -> later)));
     } catch (NoSuchFileException e) {
-      return new ScriptPermission(List.of(), false, List.of());
+      return new ScriptPermission(List.of(), false, List.of(), Map.of());
     }
   }
 
   /** Adds people. Whether a sandbox was promised then holds for all, so ask all if it is lost. */
   public ScriptPermission allowing(List<String> names, boolean sandboxed, List<Folder> allFolders) {
     List<String> all = Stream.concat(people.stream(), names.stream()).distinct().sorted().toList();
-    return new ScriptPermission(all, sandboxed, allFolders);
+    return new ScriptPermission(all, sandboxed, allFolders, direct);
+  }
+
+  public ScriptPermission withDirect(List<String> names, String address) {
+    Map<String, String> all = new TreeMap<>(direct);
+    names.forEach(name -> all.put(name, address));
+    return new ScriptPermission(people, needsSandbox, folders, all);
   }
 
   public ScriptPermission without(List<String> names) {
+    Map<String, String> rest = new TreeMap<>(direct);
+    names.forEach(rest::remove);
     return new ScriptPermission(
         people.stream().filter(name -> !names.contains(name)).toList(),
         needsSandbox,
-        folders.stream().filter(folder -> !names.contains(folder.person())).toList());
+        folders.stream().filter(folder -> !names.contains(folder.person())).toList(),
+        rest);
   }
 
   public String text() {
     return Stream.of(
             people.stream(),
             Stream.of(SANDBOX).filter(line -> needsSandbox),
-            folders.stream().map(Folder::line))
+            folders.stream().map(Folder::line),
+            direct.entrySet().stream().map(it -> it.getKey() + "\tdirect\t" + it.getValue()))
         .flatMap(lines -> lines.map(line -> line + "\n"))
         .collect(Collectors.joining());
+  }
+
+  /** Returns the network card of this computer that has this IPv4 address, if any. */
+  public static Optional<NetworkInterface> cardOf(String address) throws SocketException {
+    return NetworkInterface.networkInterfaces()
+        .filter(card ->
+            card.inetAddresses()
+                .anyMatch(it -> it instanceof Inet4Address && it.getHostAddress().equals(address)))
+        .findFirst();
   }
 }

@@ -12,20 +12,37 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The folder of one queued script. It outlasts its worker, and stays for as long as it has a file
  * that the script has written and its run lacks.
  */
 public record ScriptWorkspace(Path path) {
-  public String runId() {
-    return path.getFileName().toString().replaceFirst("\\.\\d+$", "");
+  /**
+   * The name is RUN, or RUN.ATTEMPT after a resume, because the earlier attempt may have unsent
+   * files. The further workers of a script with ranks have RUN.ATTEMPT.PLACE.
+   */
+  public static String nameOf(String runId, int attempt, boolean resumed, int place) {
+    return runId + (resumed || place > 0 ? "." + attempt : "") + (place > 0 ? "." + place : "");
   }
 
-  /** That of a resumed run is named RUN.ATTEMPT, because the earlier one may have unsent files. */
+  public String runId() {
+    return path.getFileName().toString().replaceFirst("(\\.\\d{1,9}){1,2}$", "");
+  }
+
+  /** Returns empty for the first worker of a run that has not been resumed. */
   public Optional<Integer> resumedAttempt() {
+    return numbers().findFirst();
+  }
+
+  public int place() {
+    return numbers().skip(1).findFirst().orElse(0);
+  }
+
+  private Stream<Integer> numbers() {
     String suffix = path.getFileName().toString().substring(runId().length());
-    return suffix.isEmpty() ? Optional.empty() : Optional.of(Integer.valueOf(suffix.substring(1)));
+    return Stream.of(suffix.split("\\.")).skip(1).map(Integer::valueOf);
   }
 
   /** Trainyard's own files, which are no results. */

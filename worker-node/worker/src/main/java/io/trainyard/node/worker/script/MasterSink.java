@@ -7,6 +7,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
@@ -27,12 +28,14 @@ public final class MasterSink implements ScriptSink {
   private final TrainyardClient client;
   private final String runId;
   private final @Nullable Integer attempt;
+  private final int place;
   private volatile boolean started;
 
-  private MasterSink(TrainyardClient client, String runId, @Nullable Integer attempt) {
+  private MasterSink(TrainyardClient client, String runId, @Nullable Integer attempt, int place) {
     this.client = client;
     this.runId = runId;
     this.attempt = attempt;
+    this.place = place;
   }
 
   public static ScriptSink of(NodeConfig node, ScriptWorkspace workspace) {
@@ -43,7 +46,8 @@ public final class MasterSink implements ScriptSink {
       return new MasterSink(
           TrainyardClient.ofOwnCluster(config, node.tokenFile()),
           workspace.runId(),
-          workspace.resumedAttempt().orElse(null));
+          workspace.resumedAttempt().orElse(null),
+          workspace.place());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -75,13 +79,19 @@ public final class MasterSink implements ScriptSink {
   }
 
   @Override
+  public RankReport.Answer reportRanks(RankReport report) {
+    return scripts().reportRanks(runId, report);
+  }
+
+  /** The trainings of a script with ranks are those of its first worker. */
+  @Override
   public Named label(ScriptTraining training) {
-    return Named.of(scripts().training(runId, training));
+    return place > 0 ? new Named(runId, runId) : Named.of(scripts().training(runId, training));
   }
 
   @Override
   public ScriptSink forRun(String further) {
-    return new MasterSink(client, further, null);
+    return place > 0 ? DISCARDING : new MasterSink(client, further, null, 0);
   }
 
   @Override
@@ -101,6 +111,6 @@ public final class MasterSink implements ScriptSink {
       }
       started = true;
     }
-    return client.scripts().ofAttempt(attempt);
+    return client.scripts().ofAttempt(attempt).ofPlace(place);
   }
 }

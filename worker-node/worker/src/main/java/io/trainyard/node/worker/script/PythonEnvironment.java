@@ -155,6 +155,12 @@ record PythonEnvironment(
     return command;
   }
 
+  /** Returns the command that starts the given one once for each rank of this worker. */
+  List<String> inRanks(List<String> command) throws IOException {
+    List<String> launcher = List.of(required(), "-m", "_trainyard.ranks.launch");
+    return Stream.concat(launcher.stream(), command.stream()).toList();
+  }
+
   private String required() throws IOException {
     return python
         .orElseThrow(

@@ -2,6 +2,7 @@ package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptReceipt;
@@ -77,6 +78,11 @@ final class ResultSink implements ScriptSink {
   @Override
   public Optional<Integer> resumedAttempt() {
     return master.resumedAttempt();
+  }
+
+  @Override
+  public RankReport.Answer reportRanks(RankReport report) {
+    return master.reportRanks(report);
   }
 
   /** Stores a copy that was taken while the script runs. It does not count as saved. */

@@ -5,9 +5,9 @@ import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.run.TrainingSpec;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
-import io.trainyard.contract.script.ScriptView;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingBackend;
 import io.trainyard.node.worker.TrainingSession;
@@ -35,7 +35,7 @@ public final class ScriptBackend implements TrainingBackend {
   private final TrainingBackend engine;
   private final ScriptResources resources;
   private GpuLease reserved = GpuLease.NONE;
-  private @Nullable ScriptView reservedScript;
+  private @Nullable Run reservedScript;
 
   public ScriptBackend(TrainingBackend engine, ScriptResources resources) {
     this.engine = engine;
@@ -59,6 +59,10 @@ public final class ScriptBackend implements TrainingBackend {
     var _ = resources.offers().trySandbox();
     if (!resources.allows(run.person())) {
       return Optional.of("does not allow scripts of " + run.person());
+    } else if (run.ranks().isPresent()
+        && run.phase() instanceof RunPhase.Open open
+        && !open.worker().equals(resources.workerId())) {
+      return Optional.of("was not chosen for rank 0");
     } else if (scripts().obstacle() != null) {
       return Optional.of("takes no further scripts for now");
     }
@@ -66,7 +70,7 @@ public final class ScriptBackend implements TrainingBackend {
       Optional<GpuLease> lease =
           GpuLease.take(resources.root().resolve("gpus"), scripts().gpus(), job.gpus());
       reserved = lease.orElse(GpuLease.NONE);
-      reservedScript = run.script();
+      reservedScript = run;
       return lease.isPresent() ? Optional.empty() : Optional.of("had too few free GPUs");
     } catch (IOException e) {
       return Optional.of("cannot reserve GPUs: " + e);

@@ -8,6 +8,7 @@ import io.trainyard.system.script.queue.ScriptWorkspace;
 import io.trainyard.system.script.queue.ScriptWorkspaces;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.Function;
  * What all scripts of a worker share.
  *
  * @param root the folder for environments and data, which all workers of the computer share
+ * @param master the address at which the processes of this computer reach it
  * @param starts where the metrics and the lines of a run begin; blocking
  */
 public record ScriptResources(
@@ -27,7 +29,8 @@ public record ScriptResources(
     ScriptOffers offers,
     Archives archives,
     Function<String, TrainingStart> starts,
-    Function<ScriptWorkspace, ScriptSink> sinks) {
+    Function<ScriptWorkspace, ScriptSink> sinks,
+    URI master) {
   /** Reads stored zip files, and the files of runs. */
   @FunctionalInterface
   public interface Archives {

@@ -5,16 +5,18 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptSpec;
-import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.EndReasons;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
@@ -58,12 +60,13 @@ final class ScriptSession implements TrainingSession, Runnable {
   private final ScriptWorkspace workspace;
   private final @Nullable Resumption resumed;
   private final List<ScriptFile> restored;
+  private final @Nullable RankLaunch ranks;
   private volatile boolean shuttingDown;
   private volatile boolean maySave;
 
   ScriptSession(
       AttemptSpec attempt,
-      ScriptView before,
+      Run run,
       TrainingSessionListener listener,
       ScriptResources resources,
       GpuLease gpus) {
@@ -72,12 +75,16 @@ final class ScriptSession implements TrainingSession, Runnable {
     this.listener = listener;
     this.resources = resources;
     this.gpus = gpus;
-    this.resumed = before.resumed();
-    this.restored = before.files().stream().filter(file -> !file.describesRun()).toList();
-    this.workspace =
-        resources
-            .workspaces()
-            .of(attempt.runId() + (resumed == null ? "" : "." + attempt.attempt()));
+    this.resumed = run.resumed();
+    this.restored =
+        RankPlace.asOneFolder(run.files()).stream().filter(file -> !file.describesRun()).toList();
+    Attempt opened = run.lastAttempt().orElseThrow();
+    int place = Math.max(0, opened.workers().indexOf(resources.workerId()));
+    this.ranks =
+        run.ranks().map(it -> new RankLaunch(attempt, it, opened.places(), place)).orElse(null);
+    String name =
+        ScriptWorkspace.nameOf(attempt.runId(), attempt.attempt(), resumed != null, place);
+    this.workspace = resources.workspaces().of(name);
   }
 
   /** The master ends the run when it gets the end, so the outcome counts only if that fails. */
@@ -127,6 +134,8 @@ final class ScriptSession implements TrainingSession, Runnable {
                 host.stop(why);
               },
               DaemonThreads.perTask("script-stop"));
+      // The master stops the ranks of a worker also while it prepares them.
+      var _ = host.whenStopped().thenAccept(stopped::complete);
       if (resumed != null) {
         host.continueAfter(resumed.steps());
       }
@@ -139,8 +148,14 @@ final class ScriptSession implements TrainingSession, Runnable {
                   Objects.requireNonNull(script.job()),
                   resources.archives(),
                   steps),
-              snapshots);
+              snapshots,
+              sink);
       gpus.close();
+      if (ranks != null) {
+        // Without an exit code, the master blames the worker and not the script.
+        end = stopped.getNow(end);
+        RankLaunch.announce(sink, end);
+      }
       if (!host.finish(collect(end, sink, steps), this::patience)) {
         LOG.warn("The rest of run {} waits in {}", attempt.runId(), workspace.path());
       }
@@ -165,7 +180,7 @@ final class ScriptSession implements TrainingSession, Runnable {
     return shuttingDown ? SHUTDOWN_PATIENCE : usual;
   }
 
-  private ScriptEnd execute(ScriptFolder folder, FileSnapshots snapshots)
+  private ScriptEnd execute(ScriptFolder folder, FileSnapshots snapshots, ResultSink sink)
       throws InterruptedException {
     String person = Person.nameOf(attempt.spec().submittedBy());
     folder.steps().host().hide(script.command(), folder.job().variables());
@@ -175,11 +190,18 @@ final class ScriptSession implements TrainingSession, Runnable {
           new Enclosure(folder, resources.sandbox(person), cache, System.getenv());
       enclosure.give(gpus);
       PythonEnvironment python = PythonEnvironment.prepare(folder, cache, enclosure);
-      List<String> command = python.command(script.command());
+      List<String> own = python.command(script.command());
+      List<String> command =
+          ranks != null && ranks.ranks().processes() > 1 ? python.inRanks(own) : own;
       folder.restore(restored);
       new WrittenFiles(workspace).noteOriginals();
       folder.steps().checkStop();
-      return snapshots.during(() -> enclosure.run(command, variables(folder, python)));
+      Map<String, String> variables = variables(folder, python);
+      if (ranks != null) {
+        variables.putAll(ranks.await(sink, resources, folder.steps()));
+        hideTicket(folder, variables);
+      }
+      return snapshots.during(() -> enclosure.run(command, variables));
     } catch (CancellationException e) {
       return stopped.join();
     } catch (IOException | UncheckedIOException | TrainyardException e) {
@@ -187,10 +209,17 @@ final class ScriptSession implements TrainingSession, Runnable {
     }
   }
 
+  private void hideTicket(ScriptFolder folder, Map<String, String> variables) {
+    Map<String, String> secrets = new HashMap<>(folder.job().variables());
+    secrets.compute(RankLaunch.HUB, (name, _) -> variables.get(name));
+    folder.steps().host().hide(script.command(), secrets);
+  }
+
   /** The worker itself has one thread for these libraries, which would slow a script down. */
   private Map<String, String> variables(ScriptFolder folder, PythonEnvironment python) {
     Map<String, String> variables = new HashMap<>(python.variables());
-    String threads = Integer.toString(ComputeThreads.shared().limit());
+    int sharers = ranks == null ? 1 : ranks.neighbours();
+    String threads = Integer.toString(Math.max(1, ComputeThreads.shared().limit() / sharers));
     for (String name : List.of("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS")) {
       variables.put(name, folder.job().variables().getOrDefault(name, threads));
     }

@@ -2,6 +2,7 @@ package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.system.script.ScriptHost;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param stopped completes when the script must stop
  */
 record Steps(ScriptHost host, CompletableFuture<ScriptEnd> stopped) {
-  private static final long PAUSE_SECONDS = 2;
+  private static final Duration PAUSE = Duration.ofSeconds(2);
 
   void say(String sentence) {
     host.print("trainyard: " + sentence);
@@ -32,8 +33,15 @@ record Steps(ScriptHost host, CompletableFuture<ScriptEnd> stopped) {
       if (!said.getAndSet(true)) {
         say(why);
       }
-      stopped.thenRun(() -> {}).completeOnTimeout(null, PAUSE_SECONDS, TimeUnit.SECONDS).join();
-      checkStop();
+      pause(PAUSE);
     };
+  }
+
+  void pause(Duration time) {
+    stopped
+        .thenRun(() -> {})
+        .completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+    checkStop();
   }
 }

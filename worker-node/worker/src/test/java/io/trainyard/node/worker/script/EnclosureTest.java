@@ -179,7 +179,7 @@ class EnclosureTest {
     ScriptFolder script =
         new ScriptFolder(
             home.resolve("work"),
-            new ScriptJob("0".repeat(64), null, 0, null, null, given),
+            new ScriptJob("0".repeat(64), null, 0, null, null, given, null),
             (id, out) -> false,
             new Steps(host, new CompletableFuture<>()));
     try (ScriptCache cache = new ScriptCache(home.resolve("cache"), 1000, person)) {

@@ -7,6 +7,7 @@ import io.trainyard.node.config.ScriptOffers;
 import io.trainyard.system.script.queue.ScriptPermission;
 import io.trainyard.system.script.queue.ScriptWorkspaces;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,7 @@ class ScriptResourcesTest {
   }
 
   private void allow(boolean needsSandbox) throws IOException {
-    var permission = new ScriptPermission(List.of("alice"), needsSandbox, List.of());
+    var permission = new ScriptPermission(List.of("alice"), needsSandbox, List.of(), Map.of());
     Files.writeString(ScriptPermission.file(home), permission.text());
   }
 
@@ -64,6 +65,7 @@ class ScriptResourcesTest {
         },
         run -> {
           throw new AssertionError(run);
-        });
+        },
+        URI.create("http://127.0.0.1"));
   }
 }

@@ -42,6 +42,9 @@ routes:
       beyond the `sequence` of the answer. Send a report at least every 10 s, if need be without
       batches. A run accepts batches also after its end.
     query:
+      - name: place
+        description: For a script with ranks, the place of the sending worker in its attempt's `places`, from 0.
+        schema: {type: integer, minimum: 0}
       - name: attempt
         description: The `attempt` that began with the resume. After a resume, all other senders get 409.
         schema: {type: integer, minimum: 1}
@@ -64,10 +67,49 @@ routes:
     summary: End the run of a script
     description: Send it after the last batch. A run that has ended keeps its state.
     query:
+      - name: place
+        description: For a script with ranks, the place of the sending worker in its attempt's `places`, from 0.
+        schema: {type: integer, minimum: 0}
       - name: attempt
         description: The `attempt` that began with the resume. After a resume, all other senders get 409.
         schema: {type: integer, minimum: 1}
     errors: [ILLEGAL_TRANSITION, OUTCOME_UNKNOWN]
+
+  SCRIPT_RANKS:
+    summary: Start or end the ranks of a worker
+    description: >-
+      Only workers call this. One that is ready repeats the request until the answer has a
+      `ticket`, which it gets once all workers of the script are ready.
+    query:
+      - name: place
+        description: For a script with ranks, the place of the sending worker in its attempt's `places`, from 0.
+        schema: {type: integer, minimum: 0}
+      - name: attempt
+        description: The `attempt` that began with the resume. After a resume, all other senders get 409.
+        schema: {type: integer, minimum: 1}
+    errors: [ILLEGAL_TRANSITION]
+
+  HUB:
+    summary: Connect a rank with the others
+    description: >-
+      Only the ranks of a script call this, with their ticket in the header `X-Ticket` and with
+      `Upgrade: trainyard-ranks`. The connection then carries their tensors.
+    query:
+      - name: rank
+        description: One of the ranks of the worker that has got the ticket.
+        schema: {type: integer, minimum: 0}
+      - name: process
+        description: A name for the process, which stays the same when it connects again.
+        schema: {type: string}
+      - name: received
+        description: How many answers that process has got.
+        schema: {type: integer, minimum: 0}
+      - name: timeout
+        description: For how many seconds the script lets a rank wait for the others.
+        schema: {type: integer, minimum: 0}
+    response:
+      status: 101
+    errors: [FORBIDDEN]
 
   RUN_MEDIA:
     summary: List the pictures, texts and histograms of a script
@@ -106,6 +148,9 @@ routes:
     summary: Keep a file with the run of a script
     description: Stores the body as a file of the run, in place of any file with the same name.
     query:
+      - name: place
+        description: For a script with ranks, the place of the sending worker in its attempt's `places`, from 0.
+        schema: {type: integer, minimum: 0}
       - name: name
         description: A relative path with slashes. Required.
         schema: {type: string}
@@ -125,6 +170,9 @@ routes:
     summary: Remove a file from the run of a script
     description: Removes one of the files in `script.files`. It succeeds also if the run has none of this name.
     query:
+      - name: place
+        description: For a script with ranks, the place of the sending worker in its attempt's `places`, from 0.
+        schema: {type: integer, minimum: 0}
       - name: name
         description: The name of the file. Required.
         schema: {type: string}

@@ -1,0 +1,111 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.codec.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** PyTorch scripts with several ranks in the embedded mode. JoinIT has two computers. */
+@Tag("long")
+@SuppressWarnings("NullAway.Init")
+class RanksIT {
+  private static TestCluster cluster;
+  private static Path python;
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void start() {
+    python = Path.of(RealWeights.python("pytorch-benchmark", "infra/benchmarks"));
+    cluster =
+        TestCluster.embedded(Map.of("PATH", python.getParent() + ":" + System.getenv("PATH")));
+    cluster.succeed("scripts", "allow", "host", "--yes");
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private ShellCommand.Result queue(String options, String script, String... arguments)
+      throws IOException {
+    Files.copy(
+        Path.of("src/test/resources/scripts", script),
+        folder.resolve(script),
+        StandardCopyOption.REPLACE_EXISTING);
+    String words = "run --queue --json " + options + " python " + script;
+    return ShellCommand.run(
+        folder,
+        Map.of("TRAINYARD_HOME", cluster.home().toString()),
+        Stream.of(new String[] {QueuedScriptFixture.PROGRAM}, words.split(" ", -1), arguments)
+            .flatMap(Stream::of)
+            .toList());
+  }
+
+  private static double[] weights(Path folder) throws IOException {
+    return Json.read(Files.readAllBytes(folder.resolve("weights.json")), double[].class);
+  }
+
+  @Test
+  void aScriptThatNamesNcclGetsTheWeightsOfGloo() throws IOException {
+    ShellCommand.Result ours = queue("--workers 4", "ranks.py", "nccl");
+    String torchrun =
+        " -m torch.distributed.run --standalone --local-addr 127.0.0.1 --nproc-per-node 4 ranks.py gloo";
+    ShellCommand.Result theirs =
+        ShellCommand.run(
+            folder,
+            Map.of("GLOO_SOCKET_IFNAME", "lo"),
+            List.of((python + torchrun).split(" ", -1)));
+
+    assertThat(ours.exitCode()).as(ours.err()).isZero();
+    assertThat(theirs.exitCode()).as(theirs.err()).isZero();
+    assertThat(ours.err()).contains("rank 0 of 4 is done", "[rank3]: rank 3 of 4 is done");
+    assertThat(weights(folder.resolve(ours.json().path("results").asText())))
+        .containsExactly(weights(folder), within(1e-5));
+  }
+
+  @Test
+  void librariesAndEachWayToSaveTrafficTrainOneModel() throws IOException {
+    ShellCommand.Result result = queue("--workers 2 --save-traffic", "ranks_libraries.py");
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.err()).contains("the ranks use PowerSGD", "all have trained one model");
+    assertThat(
+            cluster
+                .getJson("/api/v1/runs/" + result.json().path("runId").asText())
+                .at("/script/config")
+                .has("trainyard.exchange"))
+        .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "error | Rank 1 on .*: ValueError: bad batch",
+        "alone | Rank . on .*: RuntimeError: The script trains without torch.distributed.*",
+        "early | Rank 0 on .*: It has ended, but rank 1 on .* still waits for it in barrier.*"
+      })
+  void theReasonNamesTheRankAndItsMistake(String mistake, String reason) throws IOException {
+    ShellCommand.Result result = queue("--workers 2", "ranks_mistakes.py", mistake);
+
+    assertThat(result.exitCode()).isNotZero();
+    assertThat(result.json().path("reason").asText()).matches(reason);
+  }
+}

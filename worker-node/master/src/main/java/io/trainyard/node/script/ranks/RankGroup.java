@@ -1,0 +1,305 @@
+package io.trainyard.node.script.ranks;
+
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.RankMetrics;
+import io.trainyard.contract.script.RankOptions;
+import io.trainyard.contract.script.RankPlace;
+import io.trainyard.contract.script.RankReport;
+import io.trainyard.contract.script.ScriptBatch;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptOutput;
+import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.service.RankHub;
+import io.trainyard.system.script.ExitReason;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The workers of one attempt of a script with ranks: who is ready, who has ended, and how the run
+ * ends. It exists only in the master's memory, like the pieces at its hub. Thread-safe.
+ */
+public final class RankGroup {
+  private static final Duration TIME_TO_JOIN = Duration.ofMinutes(30);
+  private static final Duration LONG_WAIT = Duration.ofSeconds(30);
+  private static final String NEVER_JOINED =
+      "The script has not called torch.distributed.init_process_group, so each rank has worked by itself. Leave out --workers, or use DistributedDataParallel.";
+
+  /**
+   * How the attempt has ended.
+   *
+   * @param lost whether a worker or the master is to blame, and not the script
+   */
+  public record Outcome(ScriptEnd end, boolean lost) {}
+
+  private static final class Worker {
+    final String ticket = UUID.randomUUID().toString();
+    Instant contact;
+    @Nullable RankReport ready;
+    boolean exited;
+    boolean ended;
+    long batch;
+
+    Worker(Instant now) {
+      contact = now;
+    }
+  }
+
+  private final List<Outcome> failures = new ArrayList<>();
+  private final Map<String, Double> loads = new TreeMap<>();
+  private final Set<String> toldWaits = new HashSet<>();
+  private final int attempt;
+  private final RankOptions ranks;
+  private final List<RankPlace> places;
+  private final List<Worker> workers;
+  private final Hub hub;
+  private final RankPace pace;
+  private final RankOutput output;
+  private final Clock clock;
+  private @Nullable Instant startedAt;
+  private @Nullable String direct;
+
+  public RankGroup(Run run, Clock clock) {
+    this.attempt = run.attemptNumber();
+    this.ranks = run.ranks().orElseThrow();
+    this.places = run.lastAttempt().orElseThrow().places();
+    this.workers = places.stream().map(_ -> new Worker(clock.instant())).toList();
+    this.hub = new Hub(ranks.worldSize(), clock);
+    this.pace = new RankPace(run.job().orElseThrow(), ranks, places);
+    this.output = new RankOutput(run.id(), attempt);
+    this.clock = clock;
+  }
+
+  public int attempt() {
+    return attempt;
+  }
+
+  public RankOutput output() {
+    return output;
+  }
+
+  /** The ranks start together, once the last worker has fetched its files and packages. */
+  public synchronized RankReport.Answer ready(int place, RankReport report) {
+    heard(place).ready = report;
+    if (startedAt == null && workers.stream().allMatch(it -> it.ready != null)) {
+      startedAt = clock.instant();
+      List<RankReport> all = workers.stream().map(it -> Objects.requireNonNull(it.ready)).toList();
+      direct = all.stream().allMatch(it -> it.direct() != null) ? all.getFirst().direct() : null;
+    }
+    return new RankReport.Answer(startedAt == null ? null : workers.get(place).ticket, direct);
+  }
+
+  /** Never blocks. */
+  public Optional<RankHub> hubOf(String ticket, int rank) {
+    boolean valid =
+        rank < ranks.worldSize()
+            && MessageDigest.isEqual(
+                workers.get(rank / ranks.processes()).ticket.getBytes(StandardCharsets.UTF_8),
+                ticket.getBytes(StandardCharsets.UTF_8));
+    return valid ? Optional.of(hub) : Optional.empty();
+  }
+
+  /** Notes the loads, and returns the new lines of a further worker. */
+  public synchronized List<LogLine> receive(int place, List<ScriptBatch> batches) {
+    long known = heard(place).batch;
+    int rank = ranks.firstRank(place);
+    List<LogLine> lines = new ArrayList<>();
+    for (ScriptBatch batch : batches.stream().filter(it -> it.sequence() > known).toList()) {
+      Metric.WorkerLoad load = batch.load();
+      if (load != null) {
+        loads.put(RankMetrics.processors(rank), load.processors());
+        loads.put(RankMetrics.memory(rank), load.memoryBytes() / 1e6);
+      }
+      ScriptOutput printed = batch.output();
+      if (printed != null && place == 0) {
+        output.noteFirstWorker(printed);
+      } else if (printed != null) {
+        // The log is sorted by time, and the clocks of the computers can differ.
+        lines.addAll(output.of(places.get(place).worker(), rank, printed, clock.instant()));
+      }
+    }
+    return lines;
+  }
+
+  /** Returns the number of the worker's last batch, once the log has the lines of these. */
+  public synchronized long confirm(int place, List<ScriptBatch> batches) {
+    Worker worker = workers.get(place);
+    batches.forEach(batch -> worker.batch = Math.max(worker.batch, batch.sequence()));
+    return worker.batch;
+  }
+
+  /** Returns what has been measured since the last call. */
+  public synchronized Map<String, Double> metrics() {
+    Map<String, Double> metrics = pace.metrics(hub.times());
+    metrics.putAll(loads);
+    loads.clear();
+    return metrics;
+  }
+
+  /** The processes of a worker have ended. Only its first word on that counts. */
+  public synchronized void exited(int place, ScriptEnd end) {
+    Worker worker = heard(place);
+    noteHubFailure();
+    if (!worker.exited) {
+      worker.exited = true;
+      judge(ranks.firstRank(place), end);
+    }
+  }
+
+  private void judge(int first, ScriptEnd end) {
+    if (end.state() == RunState.SUCCEEDED) {
+      if (isAlone(first)) {
+        fail(first, NEVER_JOINED, null, /* lost= */ false);
+      }
+    } else if (startedAt == null && end.exitCode() != null && failures.isEmpty()) {
+      fail(first, "The master was restarted while the script ran.", null, /* lost= */ true);
+    } else if (end.state() == RunState.FAILED || failures.isEmpty()) {
+      String why =
+          Objects.requireNonNullElse(
+              end.reason(), "It has ended with exit code " + end.exitCode() + ".");
+      Matcher named = ExitReason.RANK.matcher(why);
+      int local = named.lookingAt() ? Integer.parseInt(named.group(1)) - first : 0;
+      int rank = first + Math.clamp(local, 0, ranks.processes() - 1);
+      // A worker leaves out the exit code if it has ended the script itself.
+      fail(
+          rank,
+          named.replaceFirst(""),
+          end.exitCode(),
+          end.exitCode() == null && startedAt != null);
+    }
+  }
+
+  private boolean isAlone(int rank) {
+    return startedAt != null && direct == null && ranks.worldSize() > 1 && !hub.hasJoined(rank);
+  }
+
+  /** A worker has sent all of its files. */
+  public synchronized void ended(int place, ScriptEnd end) {
+    exited(place, end);
+    workers.get(place).ended = true;
+  }
+
+  private Worker heard(int place) {
+    workers.get(place).contact = clock.instant();
+    return workers.get(place);
+  }
+
+  private void fail(int rank, String why, @Nullable Integer exitCode, boolean lost) {
+    String reason = "R" + name(rank).substring(1) + ": " + why;
+    failures.add(new Outcome(new ScriptEnd(RunState.FAILED, reason, exitCode), lost));
+  }
+
+  private String name(int rank) {
+    return "rank " + rank + " on " + places.get(rank / ranks.processes()).computer();
+  }
+
+  private void noteHubFailure() {
+    if (failures.isEmpty()) {
+      hub.failure().ifPresent(it -> fail(it.rank(), it.sentence(), null, /* lost= */ false));
+    }
+  }
+
+  public synchronized boolean hasFailed() {
+    noteHubFailure();
+    return !failures.isEmpty();
+  }
+
+  /** Gives up on what has taken too long. Returns the sentences that the run's log lacks. */
+  public synchronized List<String> check() {
+    for (int place = 0; place < workers.size(); place++) {
+      int rank = ranks.firstRank(place);
+      if (!hasFailed() && !workers.get(place).exited && isSilent(workers.get(place))) {
+        fail(rank, "Its worker has not answered for a minute.", null, /* lost= */ true);
+      } else if (!hasFailed() && isAlone(rank) && isOver(startedAt, TIME_TO_JOIN)) {
+        fail(rank, NEVER_JOINED, null, /* lost= */ false);
+      }
+    }
+    List<String> sentences = new ArrayList<>();
+    if (!hasFailed()) {
+      hub.waits().forEach(wait -> check(wait).ifPresent(sentences::add));
+      pace.verdict(hub.times(), this::name).ifPresent(sentences::add);
+    }
+    return sentences;
+  }
+
+  private Optional<String> check(Hub.Wait wait) {
+    int waiting = wait.waiting().getFirst();
+    for (int missing : wait.missing()) {
+      if (workers.get(missing / ranks.processes()).exited) {
+        String why =
+            "It has ended, but %s still waits for it in %s. Each rank must take the same number of steps.";
+        hub.fail(missing, why.formatted(name(waiting), wait.what()));
+      }
+    }
+    int missing = wait.missing().getFirst();
+    if (isOver(wait.since(), hub.timeout())) {
+      String why = "It has let %s wait for %d minutes in %s.";
+      hub.fail(missing, why.formatted(name(waiting), hub.timeout().toMinutes(), wait.what()));
+    }
+    String sentence =
+        "The ranks have waited %d s for %s, in %s."
+            .formatted(LONG_WAIT.toSeconds(), name(missing), wait.what());
+    return Optional.of(sentence).filter(it -> isOver(wait.since(), LONG_WAIT) && toldWaits.add(it));
+  }
+
+  private boolean isSilent(Worker worker) {
+    return isOver(worker.contact, ScriptLimits.RANK_PATIENCE);
+  }
+
+  private boolean isOver(@Nullable Instant since, Duration time) {
+    return since != null && !clock.instant().isBefore(since.plus(time));
+  }
+
+  /** Whether a worker may still send something. */
+  public synchronized boolean expectsMore() {
+    return workers.stream().anyMatch(worker -> !worker.ended && !isSilent(worker));
+  }
+
+  /** Whether the heartbeats since the last report have shown which workers are still there. */
+  public synchronized boolean isQuiet() {
+    return workers.stream().allMatch(worker -> isOver(worker.contact, ScriptLimits.HEARTBEAT));
+  }
+
+  /** Returns empty while {@link #expectsMore}. */
+  public synchronized Optional<Outcome> outcome() {
+    if (expectsMore()) {
+      return Optional.empty();
+    }
+    IntStream.range(0, workers.size())
+        .filter(place -> !workers.get(place).ended && !hasFailed())
+        .forEach(place ->
+            fail(
+                ranks.firstRank(place),
+                "Its worker was lost before it had sent its files.",
+                null,
+                /* lost= */ true));
+    // With the script's own back end, the others can notice an error before its rank has ended.
+    return failures.stream()
+        .filter(it -> !ExitReason.isConsequence(String.valueOf(it.end().reason())))
+        .findFirst()
+        .or(() -> failures.stream().findFirst())
+        .or(() -> Optional.of(new Outcome(new ScriptEnd(RunState.SUCCEEDED, null, 0), false)));
+  }
+
+  /** Ends the ranks that are still connected. */
+  public void close() {
+    hub.fail(0, "The run has ended.");
+  }
+}
