@@ -1,4 +1,4 @@
-"""Runs one rank of a script with Gloo and one of PyTorch's own hooks, for ranks.py: WAY SCRIPT..."""
+"""Runs one rank of a script with Gloo and a hook of PyTorch, for ranks.py: WAY SCRIPT..."""
 
 import runpy
 import sys

@@ -2,9 +2,9 @@ package io.trainyard.desktop.page.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.network.RunNetwork;
+import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -117,19 +118,22 @@ class ScriptPageTest {
             RunState.RUNNING,
             json -> {
               json.withObject("/script/spec").putPOJO("job", job);
-              json.withArray("attempts").forEach(it -> ((ObjectNode) it).putPOJO("places", places));
+              Instant at = Instant.EPOCH;
+              var attempt =
+                  new AttemptView(
+                      1, "worker-1", "OWNED", null, at, at, null, null, null, null, null, places);
+              json.putPOJO("attempts", List.of(attempt));
             });
 
     assertThat(onPage(run, "#run-ranks", _ -> {}))
         .containsSubsequence("Ranks", "0", "desk", "1", "lab");
-    assertThat(onPage(SampleScripts.silent("s"), "#run-training", _ -> {})).doesNotContain("Ranks");
   }
 
   @Test
   void aSilentScriptSaysSoAndHasOnlyItsOwnTabs() throws Exception {
     assertThat(onPage(SampleScripts.silent("s"), "#run-training", page -> {}))
         .contains("No contact with s", "Training", "Network", "Files")
-        .doesNotContain("Result", "Try it", "Use", "Epoch");
+        .doesNotContain("Result", "Try it", "Use", "Epoch", "Ranks");
     assertThat(master.requests()).noneMatch(request -> request.contains("clone"));
   }
 

@@ -146,11 +146,7 @@ public sealed interface JournalEvent {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record AttemptOpened(
       String runId, int attempt, String worker, String datasetId, @Nullable List<RankPlace> places)
-      implements RunEvent {
-    public AttemptOpened(String runId, int attempt, String worker, String datasetId) {
-      this(runId, attempt, worker, datasetId, null);
-    }
-  }
+      implements RunEvent {}
 
   /** A worker claims the attempt. The first claim in the journal wins. */
   record Claimed(String runId, int attempt, Owner owner) implements OwnerEvent {}

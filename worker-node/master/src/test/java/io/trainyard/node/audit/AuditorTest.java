@@ -67,7 +67,7 @@ class AuditorTest {
   private AuditorTest learning(String id) {
     return submitted(id)
         .append(
-            new JournalEvent.AttemptOpened(id, 1, "worker-1", "dataset"),
+            new JournalEvent.AttemptOpened(id, 1, "worker-1", "dataset", null),
             new Claimed(id, 1, OWNER),
             new Started(id, 1, OWNER, 0, RunScenario.START, RunScenario.START),
             new CheckpointSaved(

@@ -88,7 +88,7 @@ final class TwoClusters {
     return there
         .scenario
         .then(new Submitted(run, spec, "hash of " + run, parent, null, null, null, null))
-        .then(new AttemptOpened(run, 1, "worker-7", dataset.id()))
+        .then(new AttemptOpened(run, 1, "worker-7", dataset.id(), null))
         .then(new Claimed(run, 1, owner))
         .then(new Started(run, 1, owner, 0, RunScenario.START, RunScenario.START));
   }

@@ -66,7 +66,7 @@ final class LiveStreamFixture implements AutoCloseable {
   Owner attempt(String runId, int number, long resumedFrom) throws Exception {
     Owner owner =
         new Owner("worker-1", append(new WorkerStarted("worker-1", "http://x", 1)).offset());
-    append(new AttemptOpened(runId, number, "worker-1", "dataset"));
+    append(new AttemptOpened(runId, number, "worker-1", "dataset", null));
     append(new Claimed(runId, number, owner));
     assertThat(telemetry.flush(LiveStreamClients.SOON)).isTrue();
     append(

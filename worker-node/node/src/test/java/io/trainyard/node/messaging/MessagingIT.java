@@ -126,7 +126,7 @@ class MessagingIT {
           new Owner(
               "worker-1", append(journal, new WorkerStarted("worker-1", "http://127.0.0.1", 1)));
       append(journal, Submitted.of("wide", RunScenario.spec(), "hash"));
-      append(journal, new AttemptOpened("wide", 1, "worker-1", "dataset"));
+      append(journal, new AttemptOpened("wide", 1, "worker-1", "dataset", null));
       append(journal, new Claimed("wide", 1, owner));
       append(journal, new Started("wide", 1, owner, 0, RunScenario.START, RunScenario.START));
       append(journal, new Succeeded("wide", 1, owner, result));

@@ -35,7 +35,7 @@ public record FinishedRun(
     Owner owner = started.owner();
     List<JournalEvent> events = new ArrayList<>();
     events.add(submitted);
-    events.add(new AttemptOpened(id, 1, owner.workerId(), datasetId));
+    events.add(new AttemptOpened(id, 1, owner.workerId(), datasetId, null));
     events.add(new Claimed(id, 1, owner));
     events.add(started);
     for (Checkpoint checkpoint : checkpoints) {

@@ -114,7 +114,7 @@ final class InvalidEventInjector {
       case 2 -> ownerEvent(runId, other, owner);
       case 3 ->
           new AttemptOpened(
-              runId, owned.attempt() + random.nextInt(3), owner.workerId(), "dataset");
+              runId, owned.attempt() + random.nextInt(3), owner.workerId(), "dataset", null);
       default -> eventBeforeStart(runId, owned);
     };
   }

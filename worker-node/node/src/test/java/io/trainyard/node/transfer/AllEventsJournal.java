@@ -79,8 +79,10 @@ public final class AllEventsJournal {
 
   private void aRunWithManyAttempts() {
     then(Submitted.of("a", RunScenario.spec(), "hash-a"));
-    then(new AttemptOpened("a", 1, "worker-1", "dataset"), new Declined("a", 1, owner, "is busy"));
-    then(new AttemptOpened("a", 2, "worker-1", "dataset"), new ClaimExpired("a", 2));
+    then(
+        new AttemptOpened("a", 1, "worker-1", "dataset", null),
+        new Declined("a", 1, owner, "is busy"));
+    then(new AttemptOpened("a", 2, "worker-1", "dataset", null), new ClaimExpired("a", 2));
     started("a", 3, 0);
     long request = events.size();
     then(
@@ -98,7 +100,7 @@ public final class AllEventsJournal {
 
   private void started(String run, int attempt, long from) {
     then(
-        new AttemptOpened(run, attempt, "worker-1", "dataset"),
+        new AttemptOpened(run, attempt, "worker-1", "dataset", null),
         new Claimed(run, attempt, owner),
         new Started(run, attempt, owner, from, RunScenario.START, RunScenario.START));
   }

@@ -2,7 +2,7 @@ package io.trainyard.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.team.Role;
+import io.trainyard.node.config.Role;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

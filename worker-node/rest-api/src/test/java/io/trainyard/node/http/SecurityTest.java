@@ -36,7 +36,10 @@ class SecurityTest {
             request.header("Authorization", given);
           }
           HttpResponse<String> response = node.send(request);
-          if (route.access() == Route.Access.OPEN) {
+          if (route == Route.HUB) {
+            // It wants a ticket instead, and a worker has no master to ask here.
+            assertThat(response.statusCode()).isEqualTo(role == Role.MASTER ? 403 : 503);
+          } else if (route.access() == Route.Access.OPEN) {
             assertThat(response.statusCode()).as("%s", route).isEqualTo(200);
           } else {
             assertThat(response.statusCode()).as("%s %s", route, given).isEqualTo(401);

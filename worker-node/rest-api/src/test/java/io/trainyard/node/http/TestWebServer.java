@@ -64,7 +64,7 @@ final class TestWebServer implements AutoCloseable {
           100);
 
   /** Only the timeouts that such a test wants to expire are short. */
-  private static final HttpLimits IMPATIENT =
+  static final HttpLimits IMPATIENT =
       new HttpLimits(
           Duration.ofMinutes(3),
           Duration.ofMillis(500),

@@ -339,7 +339,7 @@ class RequestRulesTest {
 
   private RunScenario claimed(String id, int attempt) {
     return scenario
-        .then(new AttemptOpened(id, attempt, "worker-1", "dataset"))
+        .then(new AttemptOpened(id, attempt, "worker-1", "dataset", null))
         .then(new Claimed(id, attempt, one));
   }
 

@@ -108,7 +108,7 @@ public final class RunScenario {
   }
 
   public RunScenario opened(String runId, int attempt) {
-    return then(new AttemptOpened(runId, attempt, "worker-1", "dataset"));
+    return then(new AttemptOpened(runId, attempt, "worker-1", "dataset", null));
   }
 
   /** A run that was submitted, opened, claimed and started. */

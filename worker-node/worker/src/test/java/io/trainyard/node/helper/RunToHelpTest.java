@@ -63,7 +63,7 @@ class RunToHelpTest {
             usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 2);
     scenario
         .then(Submitted.of("b", two, "hash"))
-        .then(new AttemptOpened("b", 1, "worker-2", "dataset"))
+        .then(new AttemptOpened("b", 1, "worker-2", "dataset", null))
         .then(new Claimed("b", 1, second));
 
     assertThat(chooseBeside("worker-2")).contains("b");
@@ -102,7 +102,7 @@ class RunToHelpTest {
             usual.model(), usual.dataset(), usual.hyperparameters(), null, usual.tags(), 1);
     scenario
         .then(Submitted.of("b", alone, "hash"))
-        .then(new AttemptOpened("b", 1, "worker-2", "dataset"))
+        .then(new AttemptOpened("b", 1, "worker-2", "dataset", null))
         .then(new Claimed("b", 1, second));
 
     assertThat(choose("worker-3")).isEmpty();

@@ -57,7 +57,7 @@ final class WorkerScenario {
   Task open(VirtualWorker worker) {
     int attempt = run().attemptNumber() + 1;
     String id = worker.process().name();
-    long offset = brokerJournal.append(new AttemptOpened(RUN, attempt, id, "dataset"));
+    long offset = brokerJournal.append(new AttemptOpened(RUN, attempt, id, "dataset", null));
     Task task = new Task(RUN, attempt, RunScenario.spec(), "dataset", offset, null, null, null);
     var _ = worker.core().offer(task);
     return task;

@@ -182,7 +182,7 @@ class ImprovementFinderTest {
   void aParentWithoutAModelLeavesOnlyTheValidationScores() throws IOException {
     scenario
         .then(JournalEvent.Submitted.of("first", RunScenario.spec().withDataset("v1"), "hash"))
-        .then(new JournalEvent.AttemptOpened("first", 1, "worker-1", "v1"))
+        .then(new JournalEvent.AttemptOpened("first", 1, "worker-1", "v1", null))
         .claimed("first", owner)
         .then(
             new JournalEvent.CheckpointSaved(
@@ -305,7 +305,7 @@ class ImprovementFinderTest {
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
     scenario
         .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null, null))
-        .then(new JournalEvent.AttemptOpened(id, 1, "worker-1", dataset))
+        .then(new JournalEvent.AttemptOpened(id, 1, "worker-1", dataset, null))
         .claimed(id, owner)
         .then(new JournalEvent.Succeeded(id, 1, owner, result));
   }

@@ -43,7 +43,7 @@ class QueueAssignmentTest {
   @Test
   void slotOfAnOpenedAttemptIsNotFree() {
     Owner one = scenario.worker("worker-1");
-    scenario.submitted("a").submitted("b").then(new AttemptOpened("a", 1, "worker-1", "d"));
+    scenario.submitted("a").submitted("b").then(new AttemptOpened("a", 1, "worker-1", "d", null));
 
     assertThat(plan(List.of(heartbeat(one, 1)), QueueAssignmentTest::ready)).isEmpty();
   }
@@ -94,7 +94,7 @@ class QueueAssignmentTest {
     Owner one = scenario.worker("worker-1");
     Owner two = scenario.worker("worker-2");
     scenario.submitted("a").submitted("b").submitted("c");
-    AttemptOpened pending = new AttemptOpened("a", 1, "worker-1", "d");
+    AttemptOpened pending = new AttemptOpened("a", 1, "worker-1", "d", null);
 
     assertThat(plan(List.of(heartbeat(one, 1)), pending)).isEmpty();
     assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), pending))
@@ -108,7 +108,7 @@ class QueueAssignmentTest {
     scenario.submitted("first").submitted("second");
 
     // The later run was alone in the queue when it got worker-1.
-    AttemptOpened pending = new AttemptOpened("second", 1, "worker-1", "d");
+    AttemptOpened pending = new AttemptOpened("second", 1, "worker-1", "d", null);
 
     assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), pending))
         .containsExactly("first on worker-2");

@@ -69,7 +69,7 @@ class QueuedScriptsTest {
     computer("lab", 2, 2, "alice");
     scenario
         .script("running", "alice", 1)
-        .then(new JournalEvent.AttemptOpened("running", 1, "lab-worker-1", ""));
+        .then(new JournalEvent.AttemptOpened("running", 1, "lab-worker-1", "", null));
     scenario.script("large", "alice", 2).script("small", "alice", 1);
 
     assertThat(plan()).isEmpty();

@@ -88,7 +88,7 @@ class OpenApiDocumentTest {
       assertThat(node.get("description").asText()).isNotBlank();
       assertThat(node.get("responses").fieldNames())
           .toIterable()
-          .allMatch(s -> s.matches("[2-5]\\d\\d"));
+          .allMatch(s -> s.matches("101|[2-5]\\d\\d"));
       node.get("responses").forEach(r -> assertThat(r.get("description").asText()).isNotBlank());
       assertThat(pathParameters(node)).isEqualTo(braces(operation.path()));
     }
