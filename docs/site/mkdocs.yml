@@ -56,6 +56,7 @@ nav:
       - guide/networks.md
       - guide/inside-a-network.md
       - guide/own-code.md
+      - guide/ranks.md
       - guide/control-center.md
   - Reference:
       - reference/commands.md
@@ -63,6 +64,7 @@ nav:
       - reference/settings.md
       - reference/layers.md
       - reference/scripts.md
+      - reference/ranks.md
       - reference/loggers.md
       - reference/script-findings.md
       - reference/rest-api.md
@@ -104,5 +106,6 @@ nav:
       - contribute/data-formats.md
       - contribute/run-protocol.md
       - contribute/shared-training.md
+      - contribute/ranks.md
       - contribute/fault-tests.md
       - decisions/README.md

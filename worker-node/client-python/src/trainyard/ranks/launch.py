@@ -6,6 +6,7 @@ has ended.
 
 from __future__ import annotations
 
+import ctypes
 import os
 import queue
 import signal
@@ -13,6 +14,8 @@ import subprocess
 import sys
 import threading
 from typing import IO
+
+from . import link
 
 
 def main() -> int:
@@ -26,7 +29,8 @@ def main() -> int:
         rank, code = ends.get()
         if code:
             print(f"trainyard: Rank {rank} has failed.", file=sys.stderr, flush=True)
-            return code if code > 0 else 128 - code
+            # A signal is negative, and a crash on Windows is beyond the range of an int.
+            return 128 - code if code < 0 else ctypes.c_int32(code).value
     return 0
 
 
@@ -50,6 +54,8 @@ def _run(rank: int, local: int, ends: queue.Queue[tuple[int, int]]) -> None:
     for copy in copies:
         # A process in the background can keep the pipe open.
         copy.join(2)
+    if not code and link.address():
+        link.announce_end(rank)
     ends.put((rank, code))
 
 

@@ -17,7 +17,7 @@ import time
 import traceback
 import uuid
 from collections import deque
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -29,6 +29,8 @@ _REQUEST = struct.Struct("<qqqIIBB58sqqi")
 _ANSWER = struct.Struct("<qi")
 _REFUSAL = -1
 _PATIENCE_SECONDS = 60
+# The master takes this exit code for a loss, and not for an error of the script.
+_LOST = 75
 
 
 @dataclass
@@ -107,6 +109,11 @@ def connect(rank: int, timeout: timedelta | None) -> None:
     _link = _link or Link(rank, int(timeout.total_seconds()) if timeout else 0)
 
 
+def announce_end(rank: int) -> None:
+    """The master cannot see that one of the ranks of a worker has ended, and others would wait."""
+    _reach({"rank": rank, "process": "ended"}).close()
+
+
 def is_unused() -> bool:
     return _link is not None and not _link.has_carried_data
 
@@ -127,7 +134,7 @@ class Link:
         self._numbered = self._received = self._calls = 0
         self._submitted = 0.0
         self.has_carried_data = False
-        self._socket = self._reach()
+        self._socket = self._connect()
         for work in (self._send, self._receive):
             threading.Thread(target=_fatal, args=[work], name="trainyard-link", daemon=True).start()
 
@@ -176,7 +183,7 @@ class Link:
                 self._take_answer()
             except OSError:
                 _close(self._socket)
-                connection = self._reach()
+                connection = self._connect()
                 with self._changed:
                     self._socket, self._unsent = connection, deque(self._unanswered)
                     self._changed.notify()
@@ -207,21 +214,19 @@ class Link:
                 times.blocked += time.monotonic() - self._submitted
             threading.Thread(target=_fatal, args=[call.done], daemon=True).start()
 
-    def _reach(self) -> socket.socket:
-        for _ in _tries():
-            try:
-                return _open(urlencode(self._identity | {"received": self._received}))
-            except (OSError, http.client.HTTPException) as error:
-                failure = error
-        _give_up(f"The master has not answered for {_PATIENCE_SECONDS} s: {failure}")
+    def _connect(self) -> socket.socket:
+        return _reach(self._identity | {"received": self._received})
 
 
-def _tries() -> Iterator[None]:
+def _reach(hello: dict[str, object]) -> socket.socket:
     end = time.monotonic() + _PATIENCE_SECONDS
-    yield
-    while time.monotonic() < end:
+    while True:
+        try:
+            return _open(urlencode(hello))
+        except (OSError, http.client.HTTPException) as error:
+            if time.monotonic() > end:
+                _give_up(f"The master has not answered for {_PATIENCE_SECONDS} s: {error}", _LOST)
         time.sleep(0.25)
-        yield
 
 
 def _open(query: str) -> socket.socket:
@@ -240,7 +245,7 @@ def _open(query: str) -> socket.socket:
         connection.close()
         raise
     if head.split()[1] != b"101":
-        _give_up("The master does not know this rank. It was restarted, or the run has ended.")
+        _give_up("The master was restarted, or the run has ended.", _LOST)
     opened: socket.socket = connection.sock
     opened.settimeout(None)
     return opened
@@ -273,9 +278,9 @@ def _fatal(work: Callable[[], None]) -> None:
         _give_up(f"The exchange with the other ranks has failed: {error!r}")
 
 
-def _give_up(reason: str) -> NoReturn:
+def _give_up(reason: str, code: int = 1) -> NoReturn:
     """Ends the process as NCCL does, because the script waits in native code."""
     frame = sys._current_frames().get(threading.main_thread().ident or 0)
     stack = "".join(traceback.format_stack(frame)) if frame else ""
     print(f"The script was here:\n{stack}{reason}", file=sys.stderr, flush=True)
-    os._exit(1)
+    os._exit(code)

@@ -9,6 +9,7 @@ import functools
 import os
 import statistics
 import sys
+import threading
 import time
 import weakref
 from collections.abc import Callable
@@ -130,7 +131,8 @@ def _around(owner: Any, name: str, call: Callable[..., Any]) -> None:
 
 
 def _forward(original: Any, model: Any, *arguments: Any, **options: Any) -> Any:
-    if torch.is_grad_enabled() and model.training:
+    # A script may go on training in evaluation mode.
+    if torch.is_grad_enabled() and (model.training or model in _savers):
         torch._disable_dynamo(_before_training)(model)
     return original(model, *arguments, **options)
 
@@ -144,6 +146,8 @@ def _before_training(model: Any) -> None:
         # The gain of the computers is that with the chosen method.
         link.times.paused = True
         model.register_comm_hook(_savers[model], lambda saver, bucket: saver.average(bucket))
+        # This list is pickled with the model, and the reducer has the hook anyway.
+        model._comm_hooks.pop()
 
 
 def _trained(model: Any) -> list[Tensor]:
@@ -168,9 +172,10 @@ def _with_shared_weights(original: Any, module: Any, *arguments: Any, **options:
 
 
 def _save(original: Any, *arguments: Any, **options: Any) -> Any:
-    """A script can also pickle its whole model."""
+    """A script can also pickle its whole model. Another thread must not change the weights."""
+    trains = threading.current_thread() is threading.main_thread()
     with ExitStack() as afterwards:
-        for local in _all_local():
+        for local in _all_local() if trains else ():
             afterwards.callback(local.load, [it.detach().clone() for it in local.parameters])
             local.load(local.shared())
         return original(*arguments, **options)
@@ -178,11 +183,14 @@ def _save(original: Any, *arguments: Any, **options: Any) -> Any:
 
 def _load(original: Any, module: Any, *arguments: Any, **options: Any) -> Any:
     """Loaded weights are no change that the ranks have learned."""
-    result = original(module, *arguments, **options)
     loaded = set(map(id, module.parameters()))
-    for local in _all_local():
-        if loaded.issuperset(map(id, local.parameters)):
-            local.restart()
+    concerned = [it for it in _all_local() if loaded.issuperset(map(id, it.parameters))]
+    for local in concerned:
+        # What the script does not load must be the same in all ranks, too.
+        local.load(local.shared())
+    result = original(module, *arguments, **options)
+    for local in concerned:
+        local.restart()
     return result
 
 

@@ -42,17 +42,20 @@ def save_traffic(choice):
     model = nn.parallel.DistributedDataParallel(Sum())
     optimizer = model.module.configure_optimizers()
     for step in range(203):
+        model.train(step < 20)
         optimizer.zero_grad()
         model(X[(2 * step + rank) % 32 :: 32])["loss"].backward()
         optimizer.step()
     assert is_shared(model.parameters()) == (not choice.local_steps), choice
     assert is_shared(model.state_dict().values()), choice
-    own = copy.deepcopy(model.module)
+    own = copy.deepcopy(model).module
     torch.save(model.module.layers, file := io.BytesIO())
     assert is_shared(torch.load(io.BytesIO(file.getvalue()), weights_only=False).parameters())
     assert all(map(torch.equal, own.parameters(), model.parameters())), "saving changes nothing"
     own.load_state_dict(model.module.state_dict())
     assert own(X)["loss"] < 1e-3, (choice, own(X))
+    model.module.load_state_dict({"layers.1.bias": torch.zeros(1)}, strict=False)
+    assert is_shared(model.state_dict().values()), choice
 
 
 def overflow():

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
 public record RankPlace(String worker, String computer) {
   private static final Pattern OF_RANK = Pattern.compile("trainyard/rank(\\d{1,2})/(.+)");
 
+  /** The random state that a rank saves is smaller. */
+  private static final long LEAST_SHARD_BYTES = 100_000;
+
   /** The run keeps the files of all workers but the first in folders of their own. */
   public static String fileName(int rank, String name) {
     return rank == 0 ? name : "trainyard/rank" + rank + "/" + name;
@@ -20,6 +23,13 @@ public record RankPlace(String worker, String computer) {
   public static int rankOf(String fileName) {
     Matcher name = OF_RANK.matcher(fileName);
     return name.matches() ? Integer.parseInt(name.group(1)) : 0;
+  }
+
+  /** Whether a further worker has stored a part of a checkpoint, as with FSDP. */
+  public static boolean hasShards(List<ScriptFile> files) {
+    return asOneFolder(files).stream()
+        .filter(file -> ScriptFile.isWeights(file.name()) && file.bytes() >= LEAST_SHARD_BYTES)
+        .anyMatch(file -> !files.contains(file));
   }
 
   /**

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RankReport(@Nullable String direct, @Nullable ScriptEnd exit) {
+  /** EX_TEMPFAIL: the ranks have ended because of their worker or the network. */
+  public static final int EXIT_CODE_OF_LOSS = 75;
+
   public RankReport {
     ScriptLimits.require(
         direct == null || direct.matches("(\\d{1,3}\\.){3}\\d{1,3}:\\d{1,5}"),

@@ -16,6 +16,10 @@ public record ScriptFile(String name, String id, long bytes, @Nullable Long modi
   /** The uncommitted changes of the script. */
   public static final String CHANGES = "trainyard/changes.diff";
 
+  private static final Pattern WEIGHTS =
+      Pattern.compile(
+          "(?i).*\\.(pt|pth|tar|msgpack|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib"
+              + "|pickle|zip|npz|data-\\d+-of-\\d+)");
   private static final Pattern UNSAFE = Pattern.compile("[\\\\:]|(^|/)[. ]*(/|$)");
 
   public ScriptFile {
@@ -27,6 +31,11 @@ public record ScriptFile(String name, String id, long bytes, @Nullable Long modi
   /** Whether Trainyard has written it to describe the run, so that it is no result. */
   public boolean describesRun() {
     return name.equals(CHANGES) || name.equals("trainyard/packages.txt");
+  }
+
+  /** Whether a file of this name usually has a checkpoint. */
+  public static boolean isWeights(String name) {
+    return WEIGHTS.matcher(name).matches();
   }
 
   /** Refuses a name that could lead out of the folder into which the file is saved. */

@@ -18,13 +18,13 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.script.ranks.RankGroup;
 import io.trainyard.node.service.RankHub;
+import io.trainyard.node.service.Scripts;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class RankGroups {
   private static final Logger LOG = LoggerFactory.getLogger(RankGroups.class);
+  private static final String MIXED_SHARDS =
+      " The run does not resume by itself, because the stored parts of its checkpoint may be from different steps.";
 
   private final Map<String, RankGroup> groups = new ConcurrentHashMap<>();
   private final ScriptResumes resumes;
@@ -89,11 +91,23 @@ public final class RankGroups {
             () -> new TrainyardException(ErrorCode.FORBIDDEN, "No script has this ticket."));
   }
 
-  RankReport.Answer report(Run run, int place, RankReport report, @Nullable String computer) {
+  /** Throws unless the sender is the computer of the worker at its place. */
+  static void checkPlace(Run run, Scripts.Sender sender) {
     List<RankPlace> places = run.lastAttempt().orElseThrow().places();
-    if (places.isEmpty()
-        || (computer != null && !JoinedWorkers.include(places.get(place).worker(), computer))) {
-      throw new TrainyardException(ErrorCode.FORBIDDEN, "This computer has no such rank.");
+    String computer = sender.computer();
+    if (sender.place() >= run.neededWorkers()) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_REQUEST, "place", "Run " + run.id() + " has no worker at this place.");
+    } else if (!places.isEmpty()
+        && computer != null
+        && !JoinedWorkers.include(places.get(sender.place()).worker(), computer)) {
+      throw new TrainyardException(ErrorCode.FORBIDDEN, "Another computer has this place.");
+    }
+  }
+
+  RankReport.Answer report(Run run, int place, RankReport report) {
+    if (run.ranks().isEmpty()) {
+      throw new TrainyardException(ErrorCode.ILLEGAL_TRANSITION, "The script has no ranks.");
     }
     ScriptEnd exit = report.exit();
     if (exit == null) {
@@ -164,7 +178,9 @@ public final class RankGroups {
     }
     inbox.conclude(run);
     inbox.noteEnd();
-    if (restarts) {
+    if (restarts && !group.hasAllFiles() && RankPlace.hasShards(run.files())) {
+      end(run, new ScriptEnd(RunState.FAILED, outcome.end().reason() + MIXED_SHARDS, null));
+    } else if (restarts) {
       // Without any worker, the whole cluster may just be starting.
       int able = ableWorkers.applyAsInt(run);
       RankOptions next = ranks.afterRestart(able == 0 ? ranks.workers() : able);
@@ -176,9 +192,12 @@ public final class RankGroups {
               + ".");
       resumes.restart(run, next, clock.instant());
     } else {
-      ScriptEnd end = goesOn(run) ? outcome.end() : new ScriptEnd(RunState.CANCELLED, null, null);
-      resumes.tracker().append(new ScriptEvent.ScriptEnded(run.id(), end, null));
+      end(run, goesOn(run) ? outcome.end() : new ScriptEnd(RunState.CANCELLED, null, null));
     }
     group.close();
+  }
+
+  private void end(Run run, ScriptEnd end) {
+    resumes.tracker().append(new ScriptEvent.ScriptEnded(run.id(), end, null));
   }
 }

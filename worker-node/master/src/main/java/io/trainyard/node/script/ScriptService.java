@@ -7,7 +7,6 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ResumeRequest;
 import io.trainyard.contract.script.RunMedia;
@@ -34,23 +33,18 @@ import io.trainyard.node.run.ScriptRules;
 import io.trainyard.node.service.RankHub;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
-import io.trainyard.store.blob.BlobKind;
-import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import io.trainyard.store.table.MediaTable;
 import io.trainyard.store.table.StoredMedia;
 import io.trainyard.system.script.TrainingIds;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -198,9 +192,8 @@ public record ScriptService(
   }
 
   @Override
-  public RankReport.Answer reportRanks(
-      Sender sender, RankReport report, @Nullable String computer) {
-    return groups.report(started(sender), sender.place(), report, computer);
+  public RankReport.Answer reportRanks(Sender sender, RankReport report) {
+    return groups.report(started(sender), sender.place(), report);
   }
 
   @Override
@@ -228,79 +221,18 @@ public record ScriptService(
   }
 
   @Override
-  public ScriptFile storeFile(Sender sender, String given, Path content, @Nullable Long modifiedAt)
+  public ScriptFile storeFile(Sender sender, String name, Path content, @Nullable Long modifiedAt)
       throws IOException {
-    Run run = started(sender);
-    String name = nameIn(run, sender, given);
-    ScriptFile.checkName(name);
-    if (Files.size(content) > ScriptLimits.MAX_FILE_BYTES) {
-      throw new TrainyardException(
-          ErrorCode.BODY_TOO_LARGE, "A file of a run can have at most 2 GB.");
-    }
-    var _ = makingRoom(run, name);
-    archives.checkRoomFor(run, name, Files.size(content));
-    BlobRecord blob =
-        blobs.putVerified(
-            BlobKind.MANIFEST,
-            out -> Files.copy(content, out),
-            Map.of(
-                BlobRecord.RUN,
-                run.id(),
-                BlobRecord.ATTEMPT,
-                Integer.toString(run.attemptNumber())));
-    ScriptFile file = new ScriptFile(name, blob.id(), blob.rawBytes(), modifiedAt);
-    synchronized (tracker.inbox(run)) {
-      makingRoom(started(sender), name).ifPresent(oldest -> remove(sender, oldest.name()));
-      tracker.append(new ScriptEvent.ScriptUpdated(run.id(), null, file, null, null));
-    }
-    return file;
-  }
-
-  /**
-   * In a full run, the oldest file of an earlier attempt gives way, or no checkpoint could follow.
-   */
-  private static Optional<ScriptFile> makingRoom(Run run, String name) {
-    boolean further = RankPlace.rankOf(name) > 0;
-    List<ScriptFile> ofFurther =
-        run.files().stream().filter(file -> RankPlace.rankOf(file.name()) > 0).toList();
-    boolean crowded = further && ofFurther.size() >= ScriptLimits.MAX_FILES_OF_FURTHER_RANKS;
-    if (!crowded && run.files().size() < ScriptLimits.MAX_FILES) {
-      return Optional.empty();
-    }
-    List<ScriptFile> files = further ? ofFurther : run.files();
-    if (files.stream().anyMatch(file -> file.name().equals(name))) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Objects.requireNonNull(run.script()).earlier().stream()
-            .flatMap(attempt -> attempt.files().stream())
-            .filter(file -> !file.describesRun() && files.contains(file))
-            .min(
-                Comparator.comparingLong(file -> Objects.requireNonNullElse(file.modifiedAt(), 0L)))
-            .orElseThrow(() ->
-                new TrainyardException(
-                    ErrorCode.ILLEGAL_TRANSITION,
-                    crowded
-                        ? "The workers after the first can keep at most %d files together."
-                            .formatted(ScriptLimits.MAX_FILES_OF_FURTHER_RANKS)
-                        : "A run can keep at most " + ScriptLimits.MAX_FILES + " files.")));
+    return files().store(sender, name, content, modifiedAt);
   }
 
   @Override
   public void removeFile(Sender sender, String name) {
-    remove(sender, nameIn(started(sender), sender, name));
+    files().remove(sender, name);
   }
 
-  private static String nameIn(Run run, Sender sender, String name) {
-    return RankPlace.fileName(run.ranks().map(it -> it.firstRank(sender.place())).orElse(0), name);
-  }
-
-  private void remove(Sender sender, String name) {
-    synchronized (tracker.inbox(started(sender))) {
-      if (started(sender).files().stream().anyMatch(file -> file.name().equals(name))) {
-        tracker.append(new ScriptEvent.ScriptFilesRemoved(sender.runId(), List.of(name)));
-      }
-    }
+  private KeptFiles files() {
+    return new KeptFiles(tracker, blobs, archives, this::started);
   }
 
   @Override
@@ -344,10 +276,8 @@ public record ScriptService(
     } else if (run.lastAttempt().map(Attempt::started).isEmpty()) {
       throw new TrainyardException(
           ErrorCode.ILLEGAL_TRANSITION, "Run " + runId + " has not started.");
-    } else if (sender.place() >= run.neededWorkers()) {
-      throw TrainyardException.ofField(
-          ErrorCode.INVALID_REQUEST, "place", "Run " + runId + " has no worker at this place.");
     }
+    RankGroups.checkPlace(run, sender);
     return run;
   }
 }

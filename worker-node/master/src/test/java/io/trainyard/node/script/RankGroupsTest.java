@@ -19,6 +19,7 @@ import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.RankHub;
+import io.trainyard.node.service.Scripts;
 import io.trainyard.node.simulation.VirtualTime;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ class RankGroupsTest {
   }
 
   private String ticket(int place) {
-    return String.valueOf(groups.report(run(), place, READY, null).ticket());
+    return String.valueOf(groups.report(run(), place, READY).ticket());
   }
 
   private void start(int restarts) {
@@ -107,22 +108,24 @@ class RankGroupsTest {
   @Test
   void ticketsComeWhenAllAreReadyAndFitOnlyTheirOwnRanks() {
     open(0);
-    assertThat(groups.report(run(), 0, READY, null).ticket()).isNull();
-    String ticket = String.valueOf(groups.report(run(), 1, READY, "laptop").ticket());
+    assertThat(groups.report(run(), 0, READY).ticket()).isNull();
+    String ticket = String.valueOf(groups.report(run(), 1, READY).ticket());
 
     assertThat(groups.hubOf(ticket, 1)).isSameAs(groups.hubOf(ticket(0), 0));
     assertThatThrownBy(() -> groups.hubOf(ticket, 0)).hasMessageContaining("No script");
     assertThatThrownBy(() -> groups.hubOf(ticket, 2)).hasMessageContaining("No script");
-    assertThatThrownBy(() -> groups.report(run(), 0, READY, "laptop"))
-        .hasMessageContaining("no such rank");
+    RankGroups.checkPlace(run(), new Scripts.Sender("a", null, 1, "laptop"));
+    assertThatThrownBy(
+            () -> RankGroups.checkPlace(run(), new Scripts.Sender("a", null, 0, "laptop")))
+        .hasMessage("Another computer has this place.");
   }
 
   @Test
   void theOwnBackEndNeedsTheConsentOfAllComputers() {
     open(0);
-    var _ = groups.report(run(), 0, new RankReport("10.0.0.1:4000", null), null);
+    var _ = groups.report(run(), 0, new RankReport("10.0.0.1:4000", null));
 
-    assertThat(groups.report(run(), 1, READY, null).direct()).isNull();
+    assertThat(groups.report(run(), 1, READY).direct()).isNull();
   }
 
   @Test
@@ -139,7 +142,7 @@ class RankGroupsTest {
     start(3);
     ScriptEnd error = new ScriptEnd(RunState.FAILED, "ValueError: bad batch", 1);
 
-    var _ = groups.report(run(), 1, new RankReport(null, error), null);
+    var _ = groups.report(run(), 1, new RankReport(null, error));
     assertThat(receipt(0)).isEqualTo(RunState.CANCELLED);
     end(0, new ScriptEnd(RunState.FAILED, "later", 2));
     end(1, error);
@@ -181,10 +184,43 @@ class RankGroupsTest {
   }
 
   @Test
+  void shardsThatMayBeFromDifferentStepsAreNotLoadedUnasked() {
+    start(1);
+    scenario.then(RunScenario.file("a", "trainyard/rank1/__1_0.distcp", "1".repeat(64), 1 << 20));
+    loseTheLaptop();
+    awaitHeartbeats();
+
+    assertThat(run().state()).isEqualTo(RunState.FAILED);
+    assertThat(run().reason()).endsWith("may be from different steps.");
+  }
+
+  @Test
+  void anErrorOfGlooYieldsToTheLossThatCausedIt() {
+    start(0);
+    end(0, new ScriptEnd(RunState.FAILED, "[/gloo/pair.cc] Connection closed by peer", 1));
+    time.advance(ScriptLimits.RANK_PATIENCE);
+    groups.check();
+
+    assertThat(run().reason()).startsWith("Rank 1 on laptop: Its worker");
+  }
+
+  @Test
+  void itIsNoSuccessWithoutTheResults() {
+    start(0);
+    var _ = groups.report(run(), 0, new RankReport(null, SUCCEEDED));
+    end(0, new ScriptEnd(RunState.FAILED, "could not collect the results.", null));
+    end(1, SUCCEEDED);
+
+    assertThat(run().reason()).isEqualTo("Rank 0 on desk: could not collect the results.");
+  }
+
+  @Test
   void aRestartOfTheMasterCountsAsALoss() {
     start(1);
     groups = newMaster();
-    end(0, new ScriptEnd(RunState.FAILED, "The master does not know this rank.", 1));
+    end(
+        0,
+        new ScriptEnd(RunState.FAILED, "The master was restarted.", RankReport.EXIT_CODE_OF_LOSS));
     end(1, STOPPED);
     awaitHeartbeats();
 

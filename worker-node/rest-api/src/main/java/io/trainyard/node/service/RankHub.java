@@ -5,6 +5,9 @@ import java.time.Duration;
 /** Where the ranks of one script exchange their tensors. Thread-safe; never blocks. */
 @FunctionalInterface
 public interface RankHub {
+  /** In the place of a process, it says that the rank has ended. */
+  String ENDED = "ended";
+
   /**
    * Who connects, for the first time or again.
    *

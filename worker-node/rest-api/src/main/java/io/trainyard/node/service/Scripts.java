@@ -25,8 +25,9 @@ public interface Scripts {
    *
    * @param attempt null for the time before any resume
    * @param place which of the workers of a script with ranks it is, from 0
+   * @param computer that lends its cores; null for the host and for a person
    */
-  record Sender(String runId, @Nullable Integer attempt, int place) {}
+  record Sender(String runId, @Nullable Integer attempt, int place, @Nullable String computer) {}
 
   /**
    * Begins the run of a script, or queues it.
@@ -77,12 +78,7 @@ public interface Scripts {
 
   void copyTo(ScriptFile file, OutputStream out) throws IOException;
 
-  /**
-   * Takes the word of a worker on its ranks.
-   *
-   * @param computer from which it comes; null for the host
-   */
-  RankReport.Answer reportRanks(Sender sender, RankReport report, @Nullable String computer);
+  RankReport.Answer reportRanks(Sender sender, RankReport report);
 
   /** Returns the hub that has given out this ticket, or throws FORBIDDEN. Never blocks. */
   RankHub hubOf(String ticket, int rank);

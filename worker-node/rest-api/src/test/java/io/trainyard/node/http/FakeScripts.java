@@ -98,8 +98,7 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   }
 
   @Override
-  public RankReport.Answer reportRanks(
-      Sender sender, RankReport report, @Nullable String computer) {
+  public RankReport.Answer reportRanks(Sender sender, RankReport report) {
     return backend.answer("ranks " + sender.runId(), Route.SCRIPT_RANKS, RankReport.Answer.class);
   }
 

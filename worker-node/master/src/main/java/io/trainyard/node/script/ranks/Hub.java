@@ -3,7 +3,6 @@ package io.trainyard.node.script.ranks;
 import static io.trainyard.node.script.ranks.BrokenExchangeException.require;
 
 import io.trainyard.node.service.RankHub;
-import io.trainyard.system.script.ScriptLaunch.Outlet;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,10 +12,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -48,6 +49,7 @@ final class Hub implements RankHub {
   private record Arrived(Piece piece, Instant at) {}
 
   private final Map<Key, SortedMap<Integer, Deque<Arrived>>> queues = new HashMap<>();
+  private final Set<Integer> ended = new HashSet<>();
   private final List<RankLine> lines;
   private final Clock clock;
   private Duration timeout = TIMEOUT;
@@ -63,7 +65,11 @@ final class Hub implements RankHub {
     int rank = hello.rank();
     RankLine line = lines.get(rank);
     timeout = Collections.max(List.of(timeout, hello.timeout()));
-    guarded(rank, () -> line.connect(hello, toRank));
+    if (hello.process().equals(ENDED)) {
+      ended.add(rank);
+    } else {
+      guarded(rank, () -> line.connect(hello, toRank));
+    }
     if (failure != null) {
       RankLine.refuse(toRank, failure.sentence());
     }
@@ -200,6 +206,10 @@ final class Hub implements RankHub {
 
   synchronized Optional<Failure> failure() {
     return Optional.ofNullable(failure);
+  }
+
+  synchronized boolean hasEnded(int rank) {
+    return ended.contains(rank);
   }
 
   synchronized boolean hasJoined(int rank) {

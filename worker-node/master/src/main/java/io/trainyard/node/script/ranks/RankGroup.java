@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class RankGroup {
   private static final Duration TIME_TO_JOIN = Duration.ofMinutes(30);
   private static final Duration LONG_WAIT = Duration.ofSeconds(30);
+  private static final String SILENT = "Its worker has not answered for a minute.";
   private static final String NEVER_JOINED =
       "The script has not called torch.distributed.init_process_group, so each rank has worked by itself. Leave out --workers, or use DistributedDataParallel.";
 
@@ -62,7 +63,7 @@ public final class RankGroup {
     }
   }
 
-  private final List<Outcome> failures = new ArrayList<>();
+  private final Set<Outcome> failures = new LinkedHashSet<>();
   private final Map<String, Double> loads = new TreeMap<>();
   private final Set<String> toldWaits = new HashSet<>();
   private final int attempt;
@@ -168,8 +169,6 @@ public final class RankGroup {
       if (isAlone(first)) {
         fail(first, NEVER_JOINED, null, /* lost= */ false);
       }
-    } else if (startedAt == null && end.exitCode() != null && failures.isEmpty()) {
-      fail(first, "The master was restarted while the script ran.", null, /* lost= */ true);
     } else if (end.state() == RunState.FAILED || failures.isEmpty()) {
       String why =
           Objects.requireNonNullElse(
@@ -177,12 +176,10 @@ public final class RankGroup {
       Matcher named = ExitReason.RANK.matcher(why);
       int local = named.lookingAt() ? Integer.parseInt(named.group(1)) - first : 0;
       int rank = first + Math.clamp(local, 0, ranks.processes() - 1);
-      // A worker leaves out the exit code if it has ended the script itself.
-      fail(
-          rank,
-          named.replaceFirst(""),
-          end.exitCode(),
-          end.exitCode() == null && startedAt != null);
+      // The successor of a killed worker knows no exit code.
+      Integer code = end.exitCode();
+      boolean lost = code == null ? startedAt != null : code == RankReport.EXIT_CODE_OF_LOSS;
+      fail(rank, named.replaceFirst(""), lost ? null : code, lost);
     }
   }
 
@@ -194,6 +191,10 @@ public final class RankGroup {
   public synchronized void ended(int place, ScriptEnd end) {
     exited(place, end);
     workers.get(place).ended = true;
+    if (end.state() == RunState.FAILED && failures.isEmpty()) {
+      // The script has succeeded, but its results could not be collected.
+      fail(ranks.firstRank(place), String.valueOf(end.reason()), null, /* lost= */ false);
+    }
   }
 
   private Worker heard(int place) {
@@ -226,7 +227,7 @@ public final class RankGroup {
     for (int place = 0; place < workers.size(); place++) {
       int rank = ranks.firstRank(place);
       if (!hasFailed() && !workers.get(place).exited && isSilent(workers.get(place))) {
-        fail(rank, "Its worker has not answered for a minute.", null, /* lost= */ true);
+        fail(rank, SILENT, null, /* lost= */ true);
       } else if (!hasFailed() && isAlone(rank) && isOver(startedAt, TIME_TO_JOIN)) {
         fail(rank, NEVER_JOINED, null, /* lost= */ false);
       }
@@ -242,7 +243,7 @@ public final class RankGroup {
   private Optional<String> check(Hub.Wait wait) {
     int waiting = wait.waiting().getFirst();
     for (int missing : wait.missing()) {
-      if (workers.get(missing / ranks.processes()).exited) {
+      if (workers.get(missing / ranks.processes()).exited || hub.hasEnded(missing)) {
         String why =
             "It has ended, but %s still waits for it in %s. Each rank must take the same number of steps.";
         hub.fail(missing, why.formatted(name(waiting), wait.what()));
@@ -272,6 +273,10 @@ public final class RankGroup {
     return workers.stream().anyMatch(worker -> !worker.ended && !isSilent(worker));
   }
 
+  public synchronized boolean hasAllFiles() {
+    return workers.stream().allMatch(worker -> worker.ended);
+  }
+
   /** Whether the heartbeats since the last report have shown which workers are still there. */
   public synchronized boolean isQuiet() {
     return workers.stream().allMatch(worker -> isOver(worker.contact, ScriptLimits.HEARTBEAT));
@@ -282,14 +287,11 @@ public final class RankGroup {
     if (expectsMore()) {
       return Optional.empty();
     }
-    IntStream.range(0, workers.size())
-        .filter(place -> !workers.get(place).ended && !hasFailed())
-        .forEach(place ->
-            fail(
-                ranks.firstRank(place),
-                "Its worker was lost before it had sent its files.",
-                null,
-                /* lost= */ true));
+    for (int place = 0; place < workers.size(); place++) {
+      if (!workers.get(place).ended) {
+        fail(ranks.firstRank(place), SILENT, null, /* lost= */ true);
+      }
+    }
     // With the script's own back end, the others can notice an error before its rank has ended.
     return failures.stream()
         .filter(it -> !ExitReason.isConsequence(String.valueOf(it.end().reason())))

@@ -49,7 +49,10 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             executors.scripts(),
             request ->
                 scripts.archive(request.pathParameter("archive"), request.admission().submitter()))
-        .onExecutor(Route.SCRIPT_RANKS, executors.scripts(), this::reportRanks)
+        .onExecutor(
+            Route.SCRIPT_RANKS,
+            executors.scripts(),
+            request -> scripts.reportRanks(sender(request), request.json(RankReport.class)))
         .onEventLoop(Route.HUB, new HubRoute(scripts)::connect)
         .onExecutor(Route.RUN_RESUME, executors.scripts(), this::resume)
         .withoutContent(
@@ -73,11 +76,6 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             .map(earlier -> scripts.beginAgain(runs.idOf(earlier), script, person, key))
             .orElseGet(() -> scripts.begin(script, person, key));
     return RouteResponse.accepted(run).withLocation(Route.RUN.with(run.runId()));
-  }
-
-  private RankReport.Answer reportRanks(RouteRequest request) {
-    String computer = request.admission().caller().computer();
-    return scripts.reportRanks(sender(request), request.json(RankReport.class), computer);
   }
 
   private RouteResponse resume(RouteRequest request) {
@@ -127,7 +125,8 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
 
   private Scripts.Sender sender(RouteRequest request) {
     int place = request.intParameter("place", 0, 0, RankOptions.MAX_RANKS - 1);
-    return new Scripts.Sender(run(request), attempt(request), place);
+    return new Scripts.Sender(
+        run(request), attempt(request), place, request.admission().caller().computer());
   }
 
   static @Nullable Integer attempt(RouteRequest request) {

@@ -54,6 +54,7 @@ final class FileSnapshots {
   private final Set<String> restored = new HashSet<>();
   private final ScriptWorkspace workspace;
   private final ResultSink sink;
+  private final int most;
   private final Consumer<String> say;
 
   /** Runs the processes of the script. */
@@ -62,7 +63,12 @@ final class FileSnapshots {
   }
 
   FileSnapshots(
-      ScriptWorkspace workspace, ResultSink sink, List<ScriptFile> restored, Consumer<String> say) {
+      ScriptWorkspace workspace,
+      ResultSink sink,
+      List<ScriptFile> restored,
+      int most,
+      Consumer<String> say) {
+    this.most = most;
     this.workspace = workspace;
     this.sink = sink;
     this.say = say;
@@ -124,7 +130,7 @@ final class FileSnapshots {
   void round() throws IOException {
     Map<String, WrittenFiles.Entry> chosen = new LinkedHashMap<>();
     written().entrySet().stream()
-        .limit(MAX_FILES)
+        .limit(most)
         .forEach(file -> chosen.put(file.getKey(), file.getValue()));
     Set<String> waiting = new HashSet<>();
     for (Map.Entry<String, WrittenFiles.Entry> file : chosen.entrySet()) {
@@ -140,8 +146,7 @@ final class FileSnapshots {
     for (String family : waiting) {
       newest(before, name -> ScriptResults.familyOf(name).equals(family))
           .or(() ->
-              newest(
-                  before, name -> ScriptResults.isWeights(name) && ScriptResults.isWeights(family)))
+              newest(before, name -> ScriptFile.isWeights(name) && ScriptFile.isWeights(family)))
           .ifPresent(outdated::remove);
     }
     if (ended.getCount() > 0) {
@@ -180,14 +185,14 @@ final class FileSnapshots {
       Set<String> current, Map<String, WrittenFiles.Entry> successors, boolean all) {
     long newest =
         successors.entrySet().stream()
-            .filter(file -> ScriptResults.isWeights(file.getKey()))
+            .filter(file -> ScriptFile.isWeights(file.getKey()))
             .mapToLong(file -> file.getValue().changedNanos())
             .max()
             .orElse(Long.MIN_VALUE);
     return stored.keySet().stream()
         .filter(name -> !current.contains(name) && !sink.isSaved(name))
         .filter(name -> isDeleted(name) || !(all || restored.contains(name)))
-        .filter(name -> !ScriptResults.isWeights(name) || changedNanos(name) < newest)
+        .filter(name -> !ScriptFile.isWeights(name) || changedNanos(name) < newest)
         .collect(Collectors.toCollection(ArrayList::new));
   }
 

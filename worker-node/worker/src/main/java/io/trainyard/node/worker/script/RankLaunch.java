@@ -2,10 +2,12 @@ package io.trainyard.node.worker.script;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.system.script.ScriptSink;
@@ -148,6 +150,22 @@ record RankLaunch(AttemptSpec attempt, RankOptions ranks, List<RankPlace> places
     String computer = places.get(place).computer();
     return ranks.processes()
         * (int) places.stream().filter(it -> it.computer().equals(computer)).count();
+  }
+
+  /**
+   * The further workers share their places in the run, and a new file comes before the old goes.
+   */
+  int mostSnapshots() {
+    return place == 0
+        ? FileSnapshots.MAX_FILES
+        : Math.max(1, ScriptLimits.MAX_FILES_OF_FURTHER_RANKS / (places.size() - 1) / 2);
+  }
+
+  /** If this worker has ended the ranks for a reason of its own, the script is not to blame. */
+  static ScriptEnd asLoss(ScriptEnd stop) {
+    return stop.state() == RunState.FAILED
+        ? new ScriptEnd(RunState.FAILED, stop.reason(), RankReport.EXIT_CODE_OF_LOSS)
+        : stop;
   }
 
   /** Tells the master at once, because the others would wait while the files are sent. */

@@ -29,10 +29,6 @@ import java.util.stream.IntStream;
  */
 final class ScriptResults {
   private static final String FOLDER = "script/";
-  private static final Pattern WEIGHTS =
-      Pattern.compile(
-          "(?i).*\\.(pt|pth|tar|msgpack|ckpt|safetensors|bin|distcp|onnx|gguf|h5|keras|pkl|joblib"
-              + "|pickle|zip|npz|data-\\d+-of-\\d+)");
   private static final Pattern DATA =
       Pattern.compile("(?i)(.*/)?\\.?(data|datasets?|downloads?|cache)/.*");
 
@@ -70,10 +66,6 @@ final class ScriptResults {
             .toList();
   }
 
-  static boolean isWeights(String name) {
-    return WEIGHTS.matcher(name).matches();
-  }
-
   /** The same for the files that a script writes again under new numbers. */
   static String familyOf(String name) {
     return name.replaceAll("(?<!\\.h)\\d+", "0"); // The extension .h5 stays.
@@ -81,7 +73,7 @@ final class ScriptResults {
 
   boolean hasWeights() {
     return files.values().stream()
-        .anyMatch(file -> isWeights(file.path()) && refusal(file, 0).isEmpty());
+        .anyMatch(file -> ScriptFile.isWeights(file.path()) && refusal(file, 0).isEmpty());
   }
 
   /** The first folder and the extension. */
@@ -94,7 +86,7 @@ final class ScriptResults {
 
   /** The newest file of a kind has the first turn. Weights are ahead by half of the places. */
   private long rank(WrittenFiles.Entry file, int turn) {
-    boolean weights = isWeights(file.path());
+    boolean weights = ScriptFile.isWeights(file.path());
     long later =
         isInEnvironment(file)
             ? 2

@@ -76,8 +76,9 @@ final class ScriptSession implements TrainingSession, Runnable {
     this.resources = resources;
     this.gpus = gpus;
     this.resumed = run.resumed();
-    this.restored =
-        RankPlace.asOneFolder(run.files()).stream().filter(file -> !file.describesRun()).toList();
+    List<ScriptFile> files =
+        run.ranks().isPresent() ? RankPlace.asOneFolder(run.files()) : run.files();
+    this.restored = files.stream().filter(file -> !file.describesRun()).toList();
     Attempt opened = run.lastAttempt().orElseThrow();
     int place = Math.max(0, opened.workers().indexOf(resources.workerId()));
     this.ranks =
@@ -140,7 +141,8 @@ final class ScriptSession implements TrainingSession, Runnable {
         host.continueAfter(resumed.steps());
       }
       Steps steps = new Steps(host, stopped);
-      FileSnapshots snapshots = new FileSnapshots(workspace, sink, restored, steps::say);
+      int most = ranks == null ? FileSnapshots.MAX_FILES : ranks.mostSnapshots();
+      FileSnapshots snapshots = new FileSnapshots(workspace, sink, restored, most, steps::say);
       ScriptEnd end =
           execute(
               new ScriptFolder(
@@ -152,8 +154,7 @@ final class ScriptSession implements TrainingSession, Runnable {
               sink);
       gpus.close();
       if (ranks != null) {
-        // Without an exit code, the master blames the worker and not the script.
-        end = stopped.getNow(end);
+        end = stopped.isDone() ? RankLaunch.asLoss(stopped.join()) : end;
         RankLaunch.announce(sink, end);
       }
       if (!host.finish(collect(end, sink, steps), this::patience)) {

@@ -2,6 +2,7 @@ package io.trainyard.node.worker.script;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.system.file.PatientFiles;
 import io.trainyard.system.script.queue.ScriptWorkspace;
 import java.io.IOException;
@@ -55,16 +56,15 @@ record StoredCopies(Map<String, Long> bytes, List<String> deleted, boolean succe
     } else if (beginsAsZip(file)) {
       return !isWholeZip(file);
     }
-    return (size < stored && !isWholeJson(name, file))
-        || (size == 0 && ScriptResults.isWeights(name));
+    return (size < stored && !isWholeJson(name, file)) || (size == 0 && ScriptFile.isWeights(name));
   }
 
   /** Weights with another number are about as large. Their headers differ by some bytes. */
   private long usualBytes(String name) {
     String family = ScriptResults.familyOf(name);
     return bytes.entrySet().stream()
-        .filter(it ->
-            ScriptResults.isWeights(name) && ScriptResults.familyOf(it.getKey()).equals(family))
+        .filter(
+            it -> ScriptFile.isWeights(name) && ScriptResults.familyOf(it.getKey()).equals(family))
         .mapToLong(it -> it.getValue() - it.getValue() / 100)
         .min()
         .orElse(0);

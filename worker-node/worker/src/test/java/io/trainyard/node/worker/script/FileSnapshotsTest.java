@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 
 class FileSnapshotsTest extends ScriptWorkspaceFixture {
   private FileSnapshots snapshots() {
-    return new FileSnapshots(workspace(), sink(), List.of(), said::add);
+    return new FileSnapshots(workspace(), sink(), List.of(), FileSnapshots.MAX_FILES, said::add);
   }
 
   @Test

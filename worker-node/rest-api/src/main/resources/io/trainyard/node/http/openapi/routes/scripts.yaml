@@ -99,7 +99,7 @@ routes:
         description: One of the ranks of the worker that has got the ticket.
         schema: {type: integer, minimum: 0}
       - name: process
-        description: A name for the process, which stays the same when it connects again.
+        description: A name for the process, which stays the same when it connects again. `ended` says that the rank has ended.
         schema: {type: string}
       - name: received
         description: How many answers that process has got.
