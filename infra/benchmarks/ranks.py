@@ -18,6 +18,7 @@ from speedup_warm_up import cancel_open_runs
 
 OF_TRAINYARD = {"exact": [], "save-traffic": ["--save-traffic"]}
 OF_PYTORCH = ("gloo", "powersgd", "local-sgd")
+PEER = str(Path(__file__).with_name("ranks_peer.py"))
 
 
 def with_trainyard(ways: list[str], options: argparse.Namespace) -> None:
@@ -55,7 +56,7 @@ def with_pytorch(way: str, options: argparse.Namespace) -> None:
         else:
             variables += ["GLOO_SOCKET_IFNAME=wire", f"MASTER_ADDR={room.computers[0].address}"]
             variables += ["MASTER_PORT=29500", "LOCAL_RANK=0", f"WORLD_SIZE={count}"]
-            peer = [sys.executable, Path(__file__).with_name("ranks_peer.py"), way, *options.script]
+            peer = [sys.executable, PEER, way, *options.script]
             commands = [
                 each.command(*variables, f"RANK={rank}", *peer)
                 for rank, each in enumerate(room.computers)
@@ -70,10 +71,8 @@ def follow(way: str, room: Room, commands: Sequence[Sequence[str | Path]], most:
         first = subprocess.Popen(
             commands[0], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
         )
-        for process in [
-            first,
-            *(subprocess.Popen(it, stdout=subprocess.DEVNULL) for it in commands[1:]),
-        ]:
+        others = [subprocess.Popen(it, stdout=subprocess.DEVNULL, text=True) for it in commands[1:]]
+        for process in [first, *others]:
             cleanup.enter_context(process)
             cleanup.callback(process.kill)
         assert first.stdout is not None

@@ -23,7 +23,7 @@ def add_hook(way: str, model: DistributedDataParallel) -> None:
     elif way == "local-sgd":
         local = post_localSGD_hook.PostLocalSGDState(None, None, EXACT_STEPS, False)  # type: ignore[no-untyped-call]
         model.register_comm_hook(local, post_localSGD_hook.post_localSGD_hook)
-        averager = PeriodicModelAverager(PERIOD, EXACT_STEPS)  # type: ignore[no-untyped-call]
+        averager = PeriodicModelAverager(PERIOD, EXACT_STEPS)
         register_optimizer_step_post_hook(
             lambda *_: averager.average_parameters(model.parameters())
         )

@@ -153,7 +153,7 @@ def compare(options: argparse.Namespace) -> None:
         for link in options.links if count > 1 else [""]:
             accuracy = None
             for seed in range(options.seeds):
-                outcome = measure(Trial(case, count, link, seed + 1, options))
+                outcome = measure(Trial(case, count, link, options.first_seed + seed, options))
                 accuracy = outcome.accuracy
                 if outcome.seconds:
                     points.append(Point(case, link, count, outcome.seconds, *outcome[1:]))

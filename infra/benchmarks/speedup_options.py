@@ -21,6 +21,7 @@ def parse(description: str | None) -> argparse.Namespace:
     add("--pictures", type=Path, help="for cifar: a folder with train and test")
     add("--epochs", type=int)
     add("--seeds", type=int, default=1)
+    add("--first-seed", type=int, default=1)
     add("--cached", action="store_true", help="the guests already have the data")
     add("--cold", action="store_true", help="no warm-up: the workers have compiled nothing")
     add("--slow-guest", action="store_true", help="one guest has a third of the quota")

@@ -23,8 +23,8 @@ _NEVER_JOINED = (
 )
 _SILENT_STEPS = 20
 _NO_EXCHANGE = (
-    f"trainyard: Warning: The ranks have exchanged nothing in {_SILENT_STEPS} steps, so each "
-    "trains a copy of its own. Wrap the model in DistributedDataParallel."
+    f"The ranks have exchanged nothing in {_SILENT_STEPS} steps, so each trains a copy of its own. "
+    "Wrap the model in DistributedDataParallel. If you want copies, broadcast any tensor first."
 )
 _RANK = int(os.environ["RANK"])
 _WORLD = int(os.environ["WORLD_SIZE"])
@@ -104,6 +104,6 @@ def _before_step(*_: Any) -> None:
     if not torch.compiler.is_compiling():
         if not _has_joined and _WORLD > 1:
             raise RuntimeError(_NEVER_JOINED)
-        if next(_steps) == _SILENT_STEPS and _RANK == 0 and _WORLD > 1 and link.is_unused():
-            print(_NO_EXCHANGE, file=sys.stderr)
+        if next(_steps) == _SILENT_STEPS and _WORLD > 1 and link.is_unused():
+            raise RuntimeError(_NO_EXCHANGE)
         link.times.step()

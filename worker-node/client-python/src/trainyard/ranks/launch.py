@@ -20,18 +20,22 @@ from . import link
 
 def main() -> int:
     # The worker signals all processes itself, and waits for this one while they save.
-    signal.signal(signal.SIGTERM, lambda *_: None)
+    stopped = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: stopped.set())
     first, count = int(os.environ["RANK"]), int(os.environ["LOCAL_WORLD_SIZE"])
     ends: queue.Queue[tuple[int, int]] = queue.Queue()
     for local in range(count):
         threading.Thread(target=_run, args=[first + local, local, ends], daemon=True).start()
+    result = 0
     for _ in range(count):
         rank, code = ends.get()
-        if code:
+        # A signal is negative, and a crash on Windows is beyond the range of an int.
+        result = result or (128 - code if code < 0 else ctypes.c_int32(code).value)
+        # The signal of a stop can reach a rank before this process.
+        if code and not stopped.wait(0.2):
             print(f"trainyard: Rank {rank} has failed.", file=sys.stderr, flush=True)
-            # A signal is negative, and a crash on Windows is beyond the range of an int.
-            return 128 - code if code < 0 else ctypes.c_int32(code).value
-    return 0
+            break
+    return result
 
 
 def _run(rank: int, local: int, ends: queue.Queue[tuple[int, int]]) -> None:

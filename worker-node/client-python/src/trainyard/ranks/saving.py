@@ -196,6 +196,7 @@ def _load(original: Any, module: Any, *arguments: Any, **options: Any) -> Any:
 
 def _record(choice: methods.Choice) -> None:
     if os.environ["RANK"] == "0":
-        print(f"trainyard: To save traffic, the ranks use {choice}.", file=sys.stderr)
+        meaning = ", after which they average their weights" if choice.local_steps else ""
+        print(f"trainyard: To save traffic, the ranks use {choice}{meaning}.", file=sys.stderr)
         if len(_savers) == 1 and (run := runs.begin("ranks", {})):
             run.update_config({"trainyard.exchange": str(choice)})

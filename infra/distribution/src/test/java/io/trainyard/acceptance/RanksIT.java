@@ -49,6 +49,10 @@ class RanksIT {
         Path.of("src/test/resources/scripts", script),
         folder.resolve(script),
         StandardCopyOption.REPLACE_EXISTING);
+    return run(options, script, arguments);
+  }
+
+  private ShellCommand.Result run(String options, String script, String... arguments) {
     String words = "run --queue --json " + options + " python " + script;
     return ShellCommand.run(
         folder,
@@ -94,12 +98,24 @@ class RanksIT {
         .isTrue();
   }
 
+  @Test
+  void theScriptOfTheGuideRuns() throws IOException {
+    String guide = Files.readString(Path.of("../../docs/guide/ranks.md"));
+    Files.writeString(
+        folder.resolve("train.py"), guide.split("```python\n", 2)[1].split("```", 2)[0]);
+
+    ShellCommand.Result result = run("--workers 2", "train.py");
+
+    assertThat(result.err()).contains("The ranks start: 0 to 1 on ", "succeeded", ": model.pt");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "error | Rank 1 on .*: ValueError: bad batch",
         "alone | Rank . on .*: RuntimeError: The script trains without torch.distributed.*",
+        "unwrapped | Rank . on .*: RuntimeError: The ranks have exchanged nothing.*",
         "early | Rank 0 on .*: It has ended, but rank 1 on .* still waits for it in barrier.*"
       })
   void theReasonNamesTheRankAndItsMistake(String mistake, String reason) throws IOException {

@@ -14,8 +14,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
+import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -42,6 +44,7 @@ final class RanksView extends ScrollPane {
         new VBox(
             16, verdict, table, LabelFactory.wrapped(texts.get("script.ranks.hint"), "field-hint"));
     card.getStyleClass().add("run-card");
+    table.setPadding(new Insets(10, 0, 10, 0));
     setContent(card);
     setFitToWidth(true);
   }
@@ -67,7 +70,7 @@ final class RanksView extends ScrollPane {
             .flatMap(place -> Collections.nCopies(ranks.processes(), place.computer()).stream())
             .toList();
     List<ScriptFile> files = Objects.requireNonNull(run.script()).files();
-    verdict.setText(verdict(computers, curves));
+    verdict.setText(verdict(run, computers, curves));
     fill(
         IntStream.range(0, computers.size())
             .mapToObj(rank ->
@@ -75,7 +78,7 @@ final class RanksView extends ScrollPane {
             .toList());
   }
 
-  private String verdict(List<String> computers, ScriptCurves curves) {
+  private String verdict(RunView run, List<String> computers, ScriptCurves curves) {
     Double link = curves.last(RankMetrics.LINK);
     Double gain = curves.last(RankMetrics.SPEED_UP);
     if (link == null || gain == null) {
@@ -86,7 +89,11 @@ final class RanksView extends ScrollPane {
             .mapToObj(rank -> Objects.requireNonNullElse(curves.last(RankMetrics.waits(rank)), 0.0))
             .toList();
     int slowest = waits.indexOf(Collections.min(waits));
-    return texts.get("script.ranks.gain", gain, texts.formats().percent(link))
+    ScriptJob job = Objects.requireNonNull(Objects.requireNonNull(run.script()).spec().job());
+    boolean alone = job.gpus() == 0 && Set.copyOf(computers).size() == 1;
+    return (alone ? texts.get("script.ranks.alone") : texts.get("script.ranks.gain", gain))
+        + " "
+        + texts.get("script.ranks.link", texts.formats().percent(link))
         + (Collections.max(waits) > NOTABLE_WAIT
             ? " " + texts.get("script.ranks.slowest", slowest, computers.get(slowest))
             : "");
@@ -96,17 +103,18 @@ final class RanksView extends ScrollPane {
   private List<String> row(
       int rank, String computer, boolean first, List<ScriptFile> files, ScriptCurves curves) {
     LocalFormats formats = texts.formats();
+    String above = texts.get("script.ranks.above");
     long kept = files.stream().filter(file -> RankPlace.rankOf(file.name()) == rank).count();
     return List.of(
         Integer.toString(rank),
         computer,
-        first ? value(curves.last(RankMetrics.processors(rank)), formats::percent) : "",
+        first ? value(curves.last(RankMetrics.processors(rank)), formats::percent) : above,
         first
             ? value(
                 curves.last(RankMetrics.memory(rank)), mb -> formats.bytes(Math.round(1e6 * mb)))
-            : "",
+            : above,
         value(curves.last(RankMetrics.waits(rank)), formats::percent),
-        first ? formats.integer(kept) : "");
+        first ? formats.integer(kept) : above);
   }
 
   private static String value(@Nullable Double value, DoubleFunction<String> format) {

@@ -183,7 +183,8 @@ final class ScriptInbox {
   }
 
   private List<ScriptPoint> withMeasured(List<ScriptPoint> sent, SeriesSample series) {
-    if (measured.isEmpty()) {
+    // Lists would show a load as the result of a script that has no other metric.
+    if (measured.isEmpty() || series.names().isEmpty()) {
       return sent;
     }
     long step = sent.stream().mapToLong(ScriptPoint::step).reduce(series.step(), Math::max);

@@ -39,7 +39,11 @@ final class Hub implements RankHub {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   /** Why the exchange is over. */
-  record Failure(int rank, String sentence) {}
+  record Failure(int rank, String sentence) {
+    String text() {
+      return "Rank " + rank + ": " + sentence;
+    }
+  }
 
   /** The oldest call that some ranks have made and others have not. */
   record Wait(String what, Instant since, List<Integer> waiting, List<Integer> missing) {}
@@ -71,7 +75,7 @@ final class Hub implements RankHub {
       guarded(rank, () -> line.connect(hello, toRank));
     }
     if (failure != null) {
-      RankLine.refuse(toRank, failure.sentence());
+      RankLine.refuse(toRank, failure.text());
     }
     Piece.Reader reader = new Piece.Reader(piece -> take(rank, piece));
     return new Outlet() {
@@ -110,7 +114,8 @@ final class Hub implements RankHub {
     if (failure == null) {
       failure = new Failure(rank, sentence);
       queues.clear();
-      lines.forEach(line -> line.refuse(sentence));
+      String text = failure.text();
+      lines.forEach(line -> line.refuse(text));
     }
   }
 

@@ -4,8 +4,10 @@ import io.trainyard.contract.script.RankMetrics;
 import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.ScriptJob;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,14 +23,20 @@ import java.util.stream.IntStream;
 final class RankPace {
   private static final long MICROS_BEFORE_VERDICT = 10_000_000;
 
+  /** The first worker reports its load every 5 s, so these span a minute. */
+  private static final int SAMPLES = 12;
+
   /** Below this gain, the further computers are not worth their trouble. */
   private static final double NO_GAIN = 1.05;
 
-  private final int helpers;
+  private final Deque<List<Piece.Times>> recent = new ArrayDeque<>();
+
+  /** The computers or GPUs that work together. */
+  private final int units;
+
   private final String alone;
   private final boolean savesTraffic;
   private List<Piece.Times> first = List.of();
-  private List<Piece.Times> previous = List.of();
   private boolean judged;
 
   /** The shares of the time, from 0 to 1, in which each rank has waited for answers. */
@@ -38,31 +46,37 @@ final class RankPace {
     }
 
     /** Alone, the fastest rank would compute the batches of all, and wait for nobody. */
-    double gain(int helpers) {
-      return helpers * (1 - Collections.max(blocked));
+    double gain(int units) {
+      return units * (1 - Collections.max(blocked));
     }
   }
 
   RankPace(ScriptJob job, RankOptions ranks, List<RankPlace> places) {
     int computers = (int) places.stream().map(RankPlace::computer).distinct().count();
     // The ranks of one computer only divide its cores.
-    this.helpers = job.gpus() > 0 ? ranks.worldSize() : computers;
+    this.units = job.gpus() > 0 ? ranks.worldSize() : computers;
     this.alone = job.gpus() > 0 ? "GPU" : "computer";
     this.savesTraffic = ranks.saveTraffic();
   }
 
-  /** Returns the metrics for the time since the last call; none until all ranks have stepped. */
+  /** Returns the metrics for about the last minute; none until all ranks have stepped. */
   Map<String, Double> metrics(List<Piece.Times> now) {
     Map<String, Double> metrics = new LinkedHashMap<>();
-    Optional<Shares> shares = between(previous, now, 1);
+    recent.removeIf(earlier -> !isBase(earlier, now));
+    Optional<Shares> shares = between(recent.isEmpty() ? now : recent.getFirst(), now, 1);
     shares.ifPresent(it -> {
       metrics.put(RankMetrics.LINK, it.link());
-      metrics.put(RankMetrics.SPEED_UP, it.gain(helpers));
+      metrics.put(RankMetrics.SPEED_UP, it.gain(units));
       for (int rank = 0; rank < now.size(); rank++) {
         metrics.put(RankMetrics.waits(rank), it.blocked().get(rank) - it.link());
       }
     });
-    previous = shares.isPresent() || !isBase(previous, now) ? now : previous;
+    if (!now.equals(recent.peekLast())) {
+      recent.add(now);
+    }
+    if (recent.size() > SAMPLES) {
+      recent.removeFirst();
+    }
     return metrics;
   }
 
@@ -75,15 +89,15 @@ final class RankPace {
   }
 
   private String gain(Shares shares) {
-    double gain = shares.gain(helpers);
-    if (helpers == 1) {
+    double gain = shares.gain(units);
+    if (units == 1) {
       return "All ranks share one computer, so they are no faster than one process.";
     }
     String times =
         String.format(
             Locale.ROOT,
             "%d %ss work through the data about %.2g times as fast as one.",
-            helpers,
+            units,
             alone,
             gain);
     return gain >= NO_GAIN
@@ -93,12 +107,13 @@ final class RankPace {
 
   private String causes(Shares shares, IntFunction<String> names) {
     double waiting = Collections.max(shares.blocked()) - shares.link();
-    String link = "The link takes %d %% of the time.".formatted(Math.round(100 * shares.link()));
+    String link =
+        "The exchange takes %d %% of the time.".formatted(Math.round(100 * shares.link()));
     String slowest =
         " Others wait up to %d %% of it for %s."
             .formatted(
                 Math.round(100 * waiting), names.apply(shares.blocked().indexOf(shares.link())));
-    boolean crowded = shares.link() > 0.3 && !savesTraffic && helpers > 1;
+    boolean crowded = shares.link() > 0.3 && !savesTraffic && units > 1;
     return link
         + (waiting > 0.1 ? slowest : "")
         + (crowded ? " --save-traffic sends less, but changes the training." : "");

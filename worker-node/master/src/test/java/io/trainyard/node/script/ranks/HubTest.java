@@ -157,7 +157,7 @@ class HubTest {
 
     assertThat(hub.failure().orElseThrow().rank()).isEqualTo(1);
     assertThat(ranks.get(2).read().refusal)
-        .startsWith("It calls barrier, but rank 0 calls all_reduce of 1 int32.");
+        .startsWith("Rank 1: It calls barrier, but rank 0 calls all_reduce of 1 int32.");
   }
 
   @Test
@@ -177,7 +177,7 @@ class HubTest {
       ranks.get(0).call("all_reduce", 0b111, SUM, i);
     }
 
-    assertThat(ranks.get(0).read().refusal).startsWith("Too many of its calls wait");
+    assertThat(ranks.get(0).read().refusal).startsWith("Rank 0: Too many of its calls wait");
     assertThat(hub.waits()).isEmpty();
   }
 
@@ -191,7 +191,7 @@ class HubTest {
 
     rank.process = "third";
     rank.reconnect();
-    assertThat(rank.read().refusal).isEqualTo("A second process claims to be this rank.");
+    assertThat(rank.read().refusal).isEqualTo("Rank 0: A second process claims to be this rank.");
   }
 
   @Test

@@ -48,7 +48,7 @@ class RankPaceTest {
 
     assertThat(verdict(after(11, 0.9, 0.7)).orElseThrow())
         .contains("0.20 times as fast", "One computer alone would be faster")
-        .contains("The link takes 70 %", "20 % of it for rank 1", "--save-traffic");
+        .contains("The exchange takes 70 %", "20 % of it for rank 1", "--save-traffic");
     assertThat(verdict(after(30, 0.9, 0.7))).isEmpty();
   }
 }

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptJob;
-import io.trainyard.contract.script.ScriptReceipt;
-import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.system.script.ScriptHost;
 import io.trainyard.system.script.ScriptSink;
 import io.trainyard.system.script.queue.Bubblewrap;
@@ -50,7 +48,7 @@ class EnclosureTest {
     home = home.toRealPath();
     owner.put("HOME", home.toString());
     folder = Files.createDirectories(home.resolve("work/script"));
-    host = ScriptHost.open(home.resolve("work/spool"), new Nowhere());
+    host = ScriptHost.open(home.resolve("work/spool"), ScriptSink.DISCARDING);
   }
 
   @AfterEach
@@ -195,18 +193,5 @@ class EnclosureTest {
 
   private static ScriptEnd run(Enclosure enclosure, String... command) throws Exception {
     return enclosure.run(List.of(command), Map.of());
-  }
-
-  private static final class Nowhere implements ScriptSink {
-    @Override
-    public ScriptReceipt report(ScriptReport report) {
-      return new ScriptReceipt(Long.MAX_VALUE, RunState.RUNNING, List.of(), List.of());
-    }
-
-    @Override
-    public void storeFile(String name, Path content) {}
-
-    @Override
-    public void end(ScriptEnd end) {}
   }
 }
