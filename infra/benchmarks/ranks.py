@@ -39,7 +39,7 @@ def with_trainyard(ways: list[str], options: argparse.Namespace) -> None:
         for way in ways:
             room.slow_down(options.cores, options.megabits)
             command = host.trainyard_command(*queue, *OF_TRAINYARD[way], "python", *options.script)
-            follow(way, room, [command], options.stop_after)
+            follow(way, room, [command], options)
             room.lift_limits()
             cancel_open_runs(host)
             cluster.wait_until_idle(host, options.computers)
@@ -61,12 +61,15 @@ def with_pytorch(way: str, options: argparse.Namespace) -> None:
                 each.command(*variables, f"RANK={rank}", *peer)
                 for rank, each in enumerate(room.computers)
             ]
-        follow(way, room, commands, options.stop_after)
+        follow(way, room, commands, options)
 
 
-def follow(way: str, room: Room, commands: Sequence[Sequence[str | Path]], most: float) -> None:
+def follow(
+    way: str, room: Room, commands: Sequence[Sequence[str | Path]], options: argparse.Namespace
+) -> None:
     """Prints the output of the first command. A further one that fails prints its error."""
     began = room.clock.now()
+    most = float("inf") if way in ("alone", "save-traffic") else options.stop_after
     with ExitStack() as cleanup:
         first = subprocess.Popen(
             commands[0], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
@@ -88,7 +91,7 @@ def main() -> None:
     add("--ways", nargs="+", choices=["alone", *OF_TRAINYARD, *OF_PYTORCH], required=True)
     add("--computers", type=int, default=4)
     add("--megabits", type=float, default=100)
-    add("--stop-after", type=float, default=float("inf"), help="seconds of each way")
+    add("--stop-after", type=float, default=float("inf"), help="seconds, for PyTorch and exact")
     add("--option", action="append", default=[], help="for trainyard run, as in =--data=photos")
     add("--homes", type=Path, help="keeps the computers for further calls")
     add("script", nargs="+")
