@@ -26,6 +26,7 @@ _FOR_BOOL = {"SUM": "BOR", "PRODUCT": "BAND"}
 
 def create(options: Any, _of_backend: Any) -> HubGroup:
     ranks = list(options.global_ranks_in_group) or list(range(options.group_size))
+    link.allow(options.timeout)
     return HubGroup(options.group_id, ranks, options.group_rank)
 
 
@@ -182,6 +183,10 @@ class HubGroup(dist.ProcessGroup):  # type: ignore[misc]
         call = self._call("barrier")
         call.transfers.append(transfer)
         return self._start(call, [])
+
+    def monitored_barrier(self, *_: Any, **_options: Any) -> None:
+        """The hub names a missing rank for every call."""
+        self.barrier().wait()
 
     def allgather(self, outputs: Any, inputs: list[Tensor], opts: Any = None) -> Any:
         call = self._call("all_gather")

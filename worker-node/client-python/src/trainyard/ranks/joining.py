@@ -69,7 +69,7 @@ def _join(original: Any, given: dict[str, Any]) -> None:
     _check_place(given.get("rank", -1), given.get("world_size", -1))
     given.update(rank=_RANK, world_size=_WORLD, init_method=None, store=None)
     if link.address():
-        link.connect(_RANK, given.get("timeout"))
+        link.connect(_RANK)
         _use_hub(original, given | {"store": dist.PrefixStore("", _store())})
     else:
         # Tutorials set MASTER_ADDR to localhost.

@@ -29,6 +29,7 @@ _REQUEST = struct.Struct("<qqqIIBB58sqqi")
 _ANSWER = struct.Struct("<qi")
 _REFUSAL = -1
 _PATIENCE_SECONDS = 60
+_USUAL_TIMEOUT_SECONDS = 1800
 # The master takes this exit code for a loss, and not for an error of the script.
 _LOST = 75
 
@@ -104,9 +105,14 @@ def address() -> str:
     return os.environ.get("TRAINYARD_HUB", "")
 
 
-def connect(rank: int, timeout: timedelta | None) -> None:
+def connect(rank: int) -> None:
     global _link
-    _link = _link or Link(rank, int(timeout.total_seconds()) if timeout else 0)
+    _link = _link or Link(rank)
+
+
+def allow(timeout: timedelta) -> None:
+    assert _link is not None
+    _link.allow(min(int(timeout.total_seconds()), 2**31 - 1))
 
 
 def announce_end(rank: int) -> None:
@@ -125,8 +131,12 @@ def submit(name: str, window: int, transfers: Sequence[Transfer], done: Callable
 
 
 class Link:
-    def __init__(self, rank: int, timeout: int) -> None:
-        self._identity = {"rank": rank, "process": uuid.uuid4().hex, "timeout": timeout}
+    def __init__(self, rank: int) -> None:
+        self._identity = {
+            "rank": rank,
+            "process": uuid.uuid4().hex,
+        }
+        self._timeout = _USUAL_TIMEOUT_SECONDS
         self._changed = threading.Condition()
         self._channels: dict[str, _Channel] = {}
         self._unanswered: dict[int, _Piece] = {}
@@ -137,6 +147,13 @@ class Link:
         self._socket = self._connect()
         for work in (self._send, self._receive):
             threading.Thread(target=_fatal, args=[work], name="trainyard-link", daemon=True).start()
+
+    def allow(self, seconds: int) -> None:
+        """The hub learns of a longer timeout when this connects again."""
+        if seconds > self._timeout:
+            self._timeout = seconds
+            with suppress(OSError):
+                self._socket.shutdown(socket.SHUT_RDWR)
 
     def submit(
         self, name: str, window: int, transfers: Sequence[Transfer], done: Callable[[], None]
@@ -215,7 +232,7 @@ class Link:
             threading.Thread(target=_fatal, args=[call.done], daemon=True).start()
 
     def _connect(self) -> socket.socket:
-        return _reach(self._identity | {"received": self._received})
+        return _reach(self._identity | {"received": self._received, "timeout": self._timeout})
 
 
 def _reach(hello: dict[str, object]) -> socket.socket:

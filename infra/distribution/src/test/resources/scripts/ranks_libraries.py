@@ -77,6 +77,8 @@ def with_accelerate():
 
 
 def with_lightning():
+    with lightning.Fabric().rank_zero_first():
+        pass
     trainer = lightning.Trainer(max_epochs=1, logger=False, enable_checkpointing=False)
     trainer.fit(model := Sum(), torch.utils.data.DataLoader(X, 32))
     assert trainer.global_step == 16 and is_shared(model.parameters())

@@ -20,10 +20,9 @@ class HubRouteTest {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port());
     socket.setSoTimeout(60_000);
     String head =
-        "GET /api/v1/hub?rank=1 HTTP/1.1\r\nHost: 127.0.0.1:%d\r\nConnection: Upgrade\r\nUpgrade: trainyard-ranks\r\nX-Ticket: %s\r\n\r\n";
-    socket
-        .getOutputStream()
-        .write(head.formatted(node.port(), ticket).getBytes(StandardCharsets.UTF_8));
+        "GET /api/v1/hub?rank=1 HTTP/1.1\r\nHost: 127.0.0.1:%d\r\nConnection: Upgrade\r\nUpgrade: trainyard-ranks\r\nX-Ticket: %s\r\n\r\n"
+            .formatted(node.port(), ticket);
+    socket.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
     return socket;
   }
 

@@ -159,10 +159,16 @@ final class Hub implements RankHub {
         "the answer would have more than 128 kB");
     List<byte[]> reduced = reduction == null ? null : List.of(reduction.apply(parts));
     pieces.forEach((rank, piece) -> {
-      List<byte[]> result =
-          reduced != null ? reduced : parts.stream().filter(it -> it != piece.data()).toList();
+      List<byte[]> result = reduced != null ? reduced : partsOfOthers(pieces, rank);
       lines.get(rank).answer(piece.number(), has(meeting.readers(), rank) ? result : List.of());
     });
+  }
+
+  private static List<byte[]> partsOfOthers(SortedMap<Integer, Piece> pieces, int rank) {
+    return pieces.entrySet().stream()
+        .filter(it -> it.getKey() != rank)
+        .map(it -> it.getValue().data())
+        .toList();
   }
 
   private static void requireSame(@Nullable Piece own, int rank, Piece other) {

@@ -244,15 +244,18 @@ public final class RankGroup {
     int waiting = wait.waiting().getFirst();
     for (int missing : wait.missing()) {
       if (workers.get(missing / ranks.processes()).exited || hub.hasEnded(missing)) {
-        String why =
-            "It has ended, but %s still waits for it in %s. Each rank must take the same number of steps.";
-        hub.fail(missing, why.formatted(name(waiting), wait.what()));
+        hub.fail(
+            missing,
+            "It has ended, but %s still waits for it in %s. Each rank must take the same number of steps."
+                .formatted(name(waiting), wait.what()));
       }
     }
     int missing = wait.missing().getFirst();
     if (isOver(wait.since(), hub.timeout())) {
-      String why = "It has let %s wait for %d minutes in %s.";
-      hub.fail(missing, why.formatted(name(waiting), hub.timeout().toMinutes(), wait.what()));
+      hub.fail(
+          missing,
+          "It has let %s wait for %d minutes in %s."
+              .formatted(name(waiting), hub.timeout().toMinutes(), wait.what()));
     }
     String sentence =
         "The ranks have waited %d s for %s, in %s."

@@ -61,7 +61,8 @@ record Reduction(Operation operation, Kind kind) {
         size % kind.bytes == 0 && parts.stream().allMatch(part -> part.length == size),
         "its size is wrong");
     List<ByteBuffer> sources = parts.stream().map(Reduction::view).toList();
-    ByteBuffer result = view(new byte[size]);
+    byte[] bytes = new byte[size];
+    ByteBuffer result = view(bytes);
     if (operation == Operation.SUM && kind == Kind.FLOAT32) {
       result.asFloatBuffer().put(sum(sources, size / Float.BYTES));
     } else {
@@ -73,7 +74,7 @@ record Reduction(Operation operation, Kind kind) {
         }
       }
     }
-    return result.array();
+    return bytes;
   }
 
   /** Nearly all traffic is of this kind. */
