@@ -59,7 +59,7 @@ class TeamIT {
       "SCRIPT_(BATCHES|END|FILE_STORE|FILE_REMOVE|TRAINING)|RUN_(REMOVE|ANNOTATE|PAUSE|RESUME|STOP|CANCEL|STEER|PRIORITY)|SEARCH_(REMOVE|PAUSE|RESUME|CANCEL)|DATASET_(REMOVE|VERSION_ADD)|UPLOAD_(CHANGE|PUBLISH|DISCARD)|MODEL_(REMOVE|LABEL|UNLABEL|THRESHOLD)";
   private static final String FOR_ADMINS =
       "CLUSTER_AUDIT|LEFTOVERS_(RECOVER|PRUNE)|STORAGE_FREE|ENCODER_CANCEL|IMPORT|TOKEN.*|PERSON_.*";
-  private static final String FOR_THE_HOST = "KAFKA_CLIENT|WORKER_EXITED";
+  private static final String FOR_THE_HOST = "KAFKA_CLIENT|WORKER_EXITED|SCRIPT_RANKS";
   private static final String POSTS_THAT_READ =
       "TASK_CHECK|(NETWORK|CLONE)_PREVIEW|MODEL_(PREDICT|PREDICTIONS|SIMILAR|CLIP|EXPLANATION|ACTIVATIONS)";
 
@@ -94,7 +94,8 @@ class TeamIT {
     TeamMember.Things things = owner.create("first", fruits);
     for (Route route : Route.values()) {
       for (int rank = 0; rank < callers.size() && route != Route.STATUS; rank++) {
-        boolean allowed = rank >= leastRank(route);
+        // The hub wants a ticket, which no token replaces.
+        boolean allowed = rank >= leastRank(route) && route != Route.HUB;
         boolean usesUp =
             allowed
                 && route
