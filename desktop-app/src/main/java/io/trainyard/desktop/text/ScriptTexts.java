@@ -20,6 +20,10 @@ public record ScriptTexts(Translations texts) {
     return ScriptFacts.value(value, texts.sentences());
   }
 
+  public String value(String metric, double value) {
+    return ScriptFacts.value(metric, value, texts.sentences());
+  }
+
   public String step(ScriptView script) {
     return script.summary().latest().isEmpty()
         ? LocalFormats.NONE

@@ -84,7 +84,8 @@ final class MetricCard implements AutoCloseable {
         series.put(
             name, new ChartSeries(name, next.colour(name), points, /* smoothed= */ false, origin));
       }
-      chart.configure(config(next.quantity(), words::value));
+      chart.configure(
+          config(next.quantity(), value -> words.value(next.names().getFirst(), value)));
     }
     chart.setSeries(List.copyOf(series.values()));
   }
@@ -108,7 +109,7 @@ final class MetricCard implements AutoCloseable {
       Double last = curves.last(curve.name());
       legend
           .get(curve.colour())
-          .setText(curve.name() + (last == null ? "" : "  " + words.value(last)));
+          .setText(curve.name() + (last == null ? "" : "  " + words.value(curve.name(), last)));
     }
   }
 

@@ -21,7 +21,7 @@ record MetricGroup(String quantity, List<String> names) {
 
   /**
    * The loss comes first, then what is validated, then the rest in the order of logging, with the
-   * script's own before what Trainyard has measured.
+   * script's own before what Trainyard has measured. Of that, the gain of the ranks comes first.
    */
   static List<MetricGroup> of(List<String> names, @Nullable String loss) {
     return names.stream()
@@ -33,7 +33,8 @@ record MetricGroup(String quantity, List<String> names) {
         .sorted(
             Comparator.comparing((MetricGroup group) -> loss == null || !group.names.contains(loss))
                 .thenComparing(group -> group.names.stream().noneMatch(LoggedNames::isHeldOut))
-                .thenComparing(MetricGroup::isAutomatic))
+                .thenComparing(MetricGroup::isAutomatic)
+                .thenComparing(group -> !group.showsGain()))
         .toList();
   }
 
@@ -56,6 +57,10 @@ record MetricGroup(String quantity, List<String> names) {
   /** These count optimizer steps, so they share no chart with a script's, which may be epochs. */
   private boolean isAutomatic() {
     return names.getFirst().startsWith("auto/");
+  }
+
+  private boolean showsGain() {
+    return names.contains(RankMetrics.SPEED_UP) || names.contains(RankMetrics.LINK);
   }
 
   boolean matches(String typed) {

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.contract.internal.facts.RankSentences;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.desktop.context.PageContext;
@@ -191,7 +193,7 @@ final class RunViews extends VBox implements AutoCloseable {
     Stream.of(resultTab, tryTab, addTab, useTab)
         .forEach(tab -> Nodes.setShown(tab, script == null));
     Nodes.setShown(filesTab, script != null);
-    Nodes.setShown(ranksTab, now != null && !RanksView.placesOf(now).isEmpty());
+    Nodes.setShown(ranksTab, now != null && RankSentences.of(now, Sentences.PLAIN).isPresent());
     if (now != null && script != null) {
       kept.show(now.runId(), script);
     }

@@ -61,4 +61,14 @@ class MetricGroupTest {
         .allMatch(group ->
             group.names().stream().allMatch(name -> group.colour(name) <= MetricGroup.MAX_CURVES));
   }
+
+  @Test
+  void theGainOfRanksIsOnTheFirstPage() {
+    List<String> names =
+        List.of("auto/loss", "auto/lr", "auto/rank0/waits", "auto/ranks/speed_up", "reward");
+
+    assertThat(MetricGroup.of(names, "auto/loss"))
+        .flatMap(MetricGroup::names)
+        .startsWith("auto/loss", "reward", "auto/ranks/speed_up");
+  }
 }

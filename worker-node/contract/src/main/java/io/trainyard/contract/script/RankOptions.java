@@ -47,6 +47,11 @@ public record RankOptions(int workers, int processes, int restarts, boolean save
     return place * processes;
   }
 
+  /** Each has a share of its own, or a fast worker could take the place of another's checkpoint. */
+  public int filesOfFurtherWorker() {
+    return ScriptLimits.MAX_FILES_OF_FURTHER_RANKS / Math.max(1, workers - 1);
+  }
+
   public RankOptions afterRestart(int availableWorkers) {
     return new RankOptions(
         Math.min(workers, availableWorkers), processes, restarts - 1, saveTraffic);

@@ -4,8 +4,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One of the workers of a script with ranks. The first of them has rank 0. */
 public record RankPlace(String worker, String computer) {
@@ -37,12 +41,50 @@ public record RankPlace(String worker, String computer) {
    * checkpoint. Of those with one name, the lowest rank's counts, so all ranks load the same.
    */
   public static List<ScriptFile> asOneFolder(List<ScriptFile> files) {
+    Set<String> incomplete = incompleteFolders(files);
     Map<String, ScriptFile> named = new LinkedHashMap<>();
     for (ScriptFile file :
         files.stream().sorted(Comparator.comparingInt(it -> rankOf(it.name()))).toList()) {
-      String name = OF_RANK.matcher(file.name()).replaceFirst("$2");
-      named.putIfAbsent(name, new ScriptFile(name, file.id(), file.bytes(), file.modifiedAt()));
+      String name = ownName(file);
+      if (foldersOf(name).noneMatch(incomplete::contains)) {
+        named.putIfAbsent(name, new ScriptFile(name, file.id(), file.bytes(), file.modifiedAt()));
+      }
     }
     return List.copyOf(named.values());
+  }
+
+  /**
+   * After the loss of rank 0, only the others may have stored their part of checkpoint-600, which a
+   * script would prefer to checkpoint-500. Folders such as rank1 and rank0 are never shared.
+   */
+  private static Set<String> incompleteFolders(List<ScriptFile> files) {
+    Set<String> first = folders(files.stream().filter(file -> rankOf(file.name()) == 0));
+    Set<String> further = folders(files.stream().filter(file -> rankOf(file.name()) > 0));
+    Set<String> shared =
+        further.stream()
+            .filter(first::contains)
+            .map(RankPlace::unnumbered)
+            .collect(Collectors.toSet());
+    return further.stream()
+        .filter(folder -> !first.contains(folder) && shared.contains(unnumbered(folder)))
+        .collect(Collectors.toSet());
+  }
+
+  private static Set<String> folders(Stream<ScriptFile> files) {
+    return files.flatMap(file -> foldersOf(ownName(file))).collect(Collectors.toSet());
+  }
+
+  private static Stream<String> foldersOf(String name) {
+    return IntStream.range(0, name.length())
+        .filter(at -> name.charAt(at) == '/')
+        .mapToObj(at -> name.substring(0, at));
+  }
+
+  private static String unnumbered(String folder) {
+    return folder.replaceAll("\\d+", "0");
+  }
+
+  private static String ownName(ScriptFile file) {
+    return OF_RANK.matcher(file.name()).replaceFirst("$2");
   }
 }

@@ -31,6 +31,22 @@ class RanksTest {
         .containsExactly("last.pt of 0", "shards/2.pt of 2");
   }
 
+  @Test
+  void aCheckpointThatRankZeroHasNotStoredIsLeftOut() {
+    List<ScriptFile> stored =
+        List.of(
+            file(0, "out/checkpoint-500/model.safetensors"),
+            file(1, "out/checkpoint-500/rng_state_1.pth"),
+            file(1, "out/checkpoint-600/rng_state_1.pth"),
+            file(0, "out/rank0/state.pt"),
+            file(1, "out/rank1/state.pt"));
+
+    assertThat(RankPlace.asOneFolder(stored))
+        .extracting(ScriptFile::name)
+        .hasSize(4)
+        .noneMatch(name -> name.contains("600"));
+  }
+
   private static ScriptFile file(int rank, String name) {
     return new ScriptFile(RankPlace.fileName(rank, name), "0".repeat(64), rank, null);
   }

@@ -3,6 +3,7 @@ package io.trainyard.node.script;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptLimits;
@@ -64,15 +65,17 @@ record KeptFiles(
   /**
    * In a full run, the oldest file of an earlier attempt gives way, or no checkpoint could follow.
    */
-  private static Optional<ScriptFile> makingRoom(Run run, String name) {
-    boolean further = run.ranks().isPresent() && RankPlace.rankOf(name) > 0;
-    List<ScriptFile> ofFurther =
-        run.files().stream().filter(file -> RankPlace.rankOf(file.name()) > 0).toList();
-    boolean crowded = further && ofFurther.size() >= ScriptLimits.MAX_FILES_OF_FURTHER_RANKS;
+  static Optional<ScriptFile> makingRoom(Run run, String name) {
+    int rank = run.ranks().isPresent() ? RankPlace.rankOf(name) : 0;
+    int share = run.ranks().map(RankOptions::filesOfFurtherWorker).orElse(0);
+    List<ScriptFile> files =
+        run.files().stream()
+            .filter(it -> rank == 0 || RankPlace.rankOf(it.name()) == rank)
+            .toList();
+    boolean crowded = rank > 0 && files.size() >= share;
     if (!crowded && run.files().size() < ScriptLimits.MAX_FILES) {
       return Optional.empty();
     }
-    List<ScriptFile> files = further ? ofFurther : run.files();
     if (files.stream().anyMatch(file -> file.name().equals(name))) {
       return Optional.empty();
     }
@@ -86,8 +89,7 @@ record KeptFiles(
                 new TrainyardException(
                     ErrorCode.ILLEGAL_TRANSITION,
                     crowded
-                        ? "The workers after the first can keep at most %d files together."
-                            .formatted(ScriptLimits.MAX_FILES_OF_FURTHER_RANKS)
+                        ? "Each worker after the first can keep at most " + share + " files."
                         : "A run can keep at most " + ScriptLimits.MAX_FILES + " files.")));
   }
 

@@ -135,6 +135,12 @@ public final class RankGroups {
     return new ScriptReceipt(receipt.sequence(), state, receipt.notices(), receipt.findings());
   }
 
+  /** A cancel ends the run before the further workers have sent their files. */
+  boolean expectsFiles(Run run) {
+    RankGroup group = groups.get(run.id());
+    return run.hasEnded() && group != null && group.expectsMore();
+  }
+
   private static boolean goesOn(Run run) {
     return run.phase() instanceof RunPhase.Owned owned && owned.intent() == RunPhase.Intent.RUN;
   }
@@ -178,7 +184,7 @@ public final class RankGroups {
     }
     inbox.conclude(run);
     inbox.noteEnd();
-    if (restarts && !group.hasAllFiles() && RankPlace.hasShards(run.files())) {
+    if (restarts && RankPlace.hasShards(run.files())) {
       end(run, new ScriptEnd(RunState.FAILED, outcome.end().reason() + MIXED_SHARDS, null));
     } else if (restarts) {
       // Without any worker, the whole cluster may just be starting.

@@ -224,7 +224,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
         .formatted(metric, remedy);
   }
 
-  private static TrainyardException filesArriving(Run run) {
+  static TrainyardException filesArriving(Run run) {
     return refusal(run, "The files of run %s are still arriving. Try again in a moment.")
         .withReason(ReasonCode.SCRIPT_FILES_ARRIVING);
   }

@@ -83,6 +83,8 @@ public record ScriptService(
     boolean isScript = journal.registry().find(runId).filter(Run::isScript).isPresent();
     if (!isScript && request.equals(ResumeRequest.UNCHANGED)) {
       return runs.resume(runId);
+    } else if (groups.expectsFiles(script(runId))) {
+      throw ScriptResumes.filesArriving(script(runId));
     }
     resumes.queue(script(runId), request, person, key);
     return runs.find(runId);

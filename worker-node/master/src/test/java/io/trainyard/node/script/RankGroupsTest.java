@@ -21,9 +21,11 @@ import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.RankHub;
 import io.trainyard.node.service.Scripts;
 import io.trainyard.node.simulation.VirtualTime;
+import io.trainyard.system.script.ExitReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RankGroupsTest {
@@ -162,6 +164,17 @@ class RankGroupsTest {
   }
 
   @Test
+  void aWorkerThatCannotStartItsRanksGivesTheReasonAtOnce() {
+    open(0);
+    var _ = ticket(0);
+    end(1, new ScriptEnd(RunState.FAILED, "It has no GPU.", RankReport.EXIT_CODE_OF_LOSS));
+    assertThat(receipt(0)).isEqualTo(RunState.CANCELLED);
+    end(0, STOPPED);
+
+    assertThat(run().reason()).isEqualTo("Rank 1 on laptop: It has no GPU.");
+  }
+
+  @Test
   void aLostComputerFailsTheRunAfterAMinute() {
     start(0);
     loseTheLaptop();
@@ -225,6 +238,57 @@ class RankGroupsTest {
     awaitHeartbeats();
 
     assertThat(run().state()).isEqualTo(RunState.QUEUED);
+  }
+
+  @Test
+  void soDoesAPowerCutOfItsComputer() {
+    start(1);
+    groups = newMaster();
+
+    end(0, new ScriptEnd(RunState.FAILED, ExitReason.HOST_KILLED, null));
+    end(1, STOPPED);
+    awaitHeartbeats();
+
+    assertThat(run().state()).isEqualTo(RunState.QUEUED);
+  }
+
+  @Test
+  void aProgramThatCannotStartCausesNoRestart() {
+    start(1);
+
+    end(0, new ScriptEnd(RunState.FAILED, "Cannot start pyhton.", null));
+    end(1, STOPPED);
+
+    assertThat(run().state()).isEqualTo(RunState.FAILED);
+  }
+
+  @Test
+  void theFilesOfAllWorkersAreExpectedAlsoAfterTheRunHasEnded() {
+    start(0);
+    scenario.then(new ScriptEvent.ScriptEnded("a", STOPPED, null));
+
+    end(0, STOPPED);
+    assertThat(groups.expectsFiles(run())).isTrue();
+    end(1, STOPPED);
+    assertThat(groups.expectsFiles(run())).isFalse();
+  }
+
+  @Test
+  void aWorkerWithManyFilesLeavesTheOthersTheirShare() {
+    List<RankPlace> places =
+        Stream.of("worker-1", "b", "c").map(it -> new RankPlace(it, it)).toList();
+    scenario
+        .ranks("a", "host", RankOptions.of(3, 0, 0, false))
+        .then(new JournalEvent.AttemptOpened("a", 1, "worker-1", "", places))
+        .claimed("a", scenario.worker("worker-1"));
+    for (int i = 0; i < 32; i++) {
+      scenario.then(RunScenario.file("a", RankPlace.fileName(1, i + ".png"), "1".repeat(64), 1));
+    }
+
+    assertThatThrownBy(() -> KeptFiles.makingRoom(run(), RankPlace.fileName(1, "more.png")))
+        .hasMessageContaining("at most 32 files");
+    assertThat(KeptFiles.makingRoom(run(), RankPlace.fileName(1, "0.png"))).isEmpty();
+    assertThat(KeptFiles.makingRoom(run(), RankPlace.fileName(2, "shard.pt"))).isEmpty();
   }
 
   @Test

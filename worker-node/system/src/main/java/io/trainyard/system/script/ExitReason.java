@@ -18,6 +18,10 @@ public final class ExitReason {
   /** Begins the lines of a rank. */
   public static final Pattern RANK = Pattern.compile("^\\[rank(\\d{1,5})]: ?");
 
+  /** The reason that is given by whoever finds what such a process has left. */
+  public static final String HOST_KILLED =
+      "The process that ran the script was killed, or its computer went down.";
+
   /** The last line of Trainyard's launcher of ranks. */
   private static final Pattern FAILED_RANK =
       Pattern.compile("trainyard: Rank (\\d{1,2}) has failed\\.");

@@ -71,9 +71,9 @@ public final class ScriptHost implements AutoCloseable {
         spool.addFile(file.getKey(), file.getValue());
       }
       group.resume();
-      String killed = "The process that ran the script was killed, or its computer went down.";
       return group.finish(
-          spool.end().orElse(new ScriptEnd(RunState.FAILED, killed, null)), () -> patience);
+          spool.end().orElse(new ScriptEnd(RunState.FAILED, ExitReason.HOST_KILLED, null)),
+          () -> patience);
     }
   }
 

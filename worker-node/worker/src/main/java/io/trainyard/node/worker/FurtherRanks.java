@@ -3,6 +3,7 @@ package io.trainyard.node.worker;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.run.Run;
@@ -10,6 +11,7 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
 final class FurtherRanks {
   private static final Logger LOG = LoggerFactory.getLogger(FurtherRanks.class);
 
+  /** A backup, or a GPU that is just being freed, refuses only briefly. */
+  private static final Duration TIME_TO_REFUSE = ScriptLimits.RANK_PATIENCE.dividedBy(2);
+
   private final WorkerContext context;
   private final Owner owner;
   private final Slot slot;
@@ -30,6 +35,9 @@ final class FurtherRanks {
   private long joined;
 
   private volatile @Nullable Running running;
+
+  private long refusedClaim = -1;
+  private long refusedAtNanos;
 
   private record Running(String runId, long claim, TrainingSession session) {}
 
@@ -67,7 +75,6 @@ final class FurtherRanks {
         : -1;
   }
 
-  /** After a refusal, each update tries again, until the master gives up on this worker. */
   private void join(Run run) {
     Task task =
         new Task(run.id(), run.attemptNumber(), run.spec(), "", claimOf(run), null, null, null);
@@ -77,13 +84,26 @@ final class FurtherRanks {
     TrainingBackend backend = context.dependencies().backend();
     Optional<String> refusal = backend.reserve(run);
     if (refusal.isPresent()) {
-      LOG.warn("The ranks of run {} wait, because this worker {}", run.id(), refusal.get());
       slot.release();
+      refuse(run, refusal.get());
       return;
     }
     joined = claimOf(run);
     AttemptSpec attempt = AttemptSpec.of(task, run, FailedSettings.NONE);
     running = new Running(run.id(), joined, backend.start(attempt, new Listener()));
+  }
+
+  /** Each update tries again, until this tells the master the reason. */
+  private void refuse(Run run, String why) {
+    long now = context.executor().nanoTime();
+    if (refusedClaim != claimOf(run)) {
+      LOG.warn("The ranks of run {} wait, because this worker {}", run.id(), why);
+      refusedClaim = claimOf(run);
+      refusedAtNanos = now;
+    } else if (now - refusedAtNanos >= TIME_TO_REFUSE.toNanos()) {
+      joined = refusedClaim;
+      context.dependencies().backend().withdraw(run, why);
+    }
   }
 
   /** A script has neither steering, epochs nor checkpoints of which Trainyard knows. */

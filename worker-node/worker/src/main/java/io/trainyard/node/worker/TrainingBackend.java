@@ -24,6 +24,9 @@ public interface TrainingBackend {
     return run.isScript() ? Optional.of("runs no scripts") : Optional.empty();
   }
 
+  /** Tells the master why this worker starts no ranks of a script that another has claimed. */
+  default void withdraw(Run run, String why) {}
+
   /** Ends a reservation whose attempt will not start. */
   default void release() {}
 

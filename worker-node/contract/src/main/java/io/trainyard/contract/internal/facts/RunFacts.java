@@ -16,6 +16,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.script.RankPlace;
 import io.trainyard.contract.script.ScriptView;
 import java.time.Instant;
 import java.util.List;
@@ -69,11 +70,21 @@ public record RunFacts(
     List<Fact> common =
         switch (group) {
           case RUN -> ofRun();
-          case WORKERS -> present(fact("worker", run.worker()));
+          case WORKERS ->
+              RankSentences.of(run, sentences)
+                  .map(ranks -> ofRanks(ranks, script))
+                  .orElseGet(() -> present(fact("worker", run.worker())));
           default -> List.of();
         };
     return Stream.concat(common.stream(), new ScriptFacts(script, sentences).of(group).stream())
         .toList();
+  }
+
+  private List<Fact> ofRanks(RankSentences ranks, ScriptView script) {
+    List<String> workers = ranks.places().stream().map(RankPlace::worker).toList();
+    return present(
+        fact("worker", String.join(", ", workers)),
+        fact("speedUp", ranks.verdict(script.summary().latest()::get).orElse(null)));
   }
 
   private List<Fact> ofTraining(Group group) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +19,9 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
   List<Fact> of(RunFacts.Group group) {
     return switch (group) {
       case RUN -> ofRun();
-      case SETTINGS -> facts(script.config(), value -> value);
-      case SCORES -> facts(script.summary().latest(), number -> value(number, sentences));
+      case SETTINGS -> facts(script.config(), (_, value) -> value);
+      case SCORES ->
+          facts(script.summary().latest(), (name, number) -> value(name, number, sentences));
       case FILES ->
           script.files().stream()
               .map(file -> new Fact(file.name(), sentences.numbers().bytes(file.bytes())))
@@ -64,6 +65,11 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
                 files.count() - files.names().size()));
   }
 
+  /** Adds the unit of a metric, if Trainyard knows it. */
+  public static String value(String name, double value, Sentences sentences) {
+    return RankSentences.value(name, value, sentences).orElseGet(() -> value(value, sentences));
+  }
+
   /** Words a value of any size: "0.3125", "12,412" or "1.250e-07". */
   public static String value(double value, Sentences sentences) {
     double size = Math.abs(value);
@@ -76,9 +82,9 @@ public record ScriptFacts(ScriptView script, Sentences sentences) {
     return new Fact(sentences.get("fact." + key), Objects.toString(value, ""));
   }
 
-  private static <T> List<Fact> facts(Map<String, T> named, Function<T, String> words) {
+  private static <T> List<Fact> facts(Map<String, T> named, BiFunction<String, T, String> words) {
     return named.entrySet().stream()
-        .map(entry -> new Fact(entry.getKey(), words.apply(entry.getValue())))
+        .map(entry -> new Fact(entry.getKey(), words.apply(entry.getKey(), entry.getValue())))
         .toList();
   }
 }

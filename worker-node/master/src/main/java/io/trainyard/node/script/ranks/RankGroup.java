@@ -20,7 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RankGroup {
   private static final Duration TIME_TO_JOIN = Duration.ofMinutes(30);
-  private static final Duration LONG_WAIT = Duration.ofSeconds(30);
   private static final String SILENT = "Its worker has not answered for a minute.";
   private static final String NEVER_JOINED =
       "The script has not called torch.distributed.init_process_group, so each rank has worked by itself. Leave out --workers, or use DistributedDataParallel.";
@@ -65,13 +64,13 @@ public final class RankGroup {
 
   private final Set<Outcome> failures = new LinkedHashSet<>();
   private final Map<String, Double> loads = new TreeMap<>();
-  private final Set<String> toldWaits = new HashSet<>();
   private final int attempt;
   private final RankOptions ranks;
   private final List<RankPlace> places;
   private final List<Worker> workers;
   private final Hub hub;
   private final RankPace pace;
+  private final RankWaits waits;
   private final RankOutput output;
   private final Clock clock;
   private @Nullable Instant startedAt;
@@ -83,7 +82,8 @@ public final class RankGroup {
     this.places = run.lastAttempt().orElseThrow().places();
     this.workers = places.stream().map(_ -> new Worker(clock.instant())).toList();
     this.hub = new Hub(ranks.worldSize(), clock);
-    this.pace = new RankPace(run.job().orElseThrow(), ranks, places);
+    this.pace = new RankPace(run.job().orElseThrow(), places);
+    this.waits = new RankWaits(hub, this::name, clock);
     this.output = new RankOutput(run.id(), attempt);
     this.clock = clock;
   }
@@ -148,7 +148,7 @@ public final class RankGroup {
 
   /** Returns what has been measured since the last call. */
   public synchronized Map<String, Double> metrics() {
-    Map<String, Double> metrics = pace.metrics(hub.times());
+    Map<String, Double> metrics = new LinkedHashMap<>(pace.metrics(hub.times()));
     metrics.putAll(loads);
     loads.clear();
     return metrics;
@@ -176,9 +176,9 @@ public final class RankGroup {
       Matcher named = ExitReason.RANK.matcher(why);
       int local = named.lookingAt() ? Integer.parseInt(named.group(1)) - first : 0;
       int rank = first + Math.clamp(local, 0, ranks.processes() - 1);
-      // The successor of a killed worker knows no exit code.
       Integer code = end.exitCode();
-      boolean lost = code == null ? startedAt != null : code == RankReport.EXIT_CODE_OF_LOSS;
+      boolean lost =
+          Objects.equals(code, RankReport.EXIT_CODE_OF_LOSS) || why.equals(ExitReason.HOST_KILLED);
       fail(rank, named.replaceFirst(""), lost ? null : code, lost);
     }
   }
@@ -234,33 +234,10 @@ public final class RankGroup {
     }
     List<String> sentences = new ArrayList<>();
     if (!hasFailed()) {
-      hub.waits().forEach(wait -> check(wait).ifPresent(sentences::add));
-      pace.verdict(hub.times(), this::name).ifPresent(sentences::add);
+      sentences.addAll(waits.check(rank -> workers.get(rank / ranks.processes()).exited));
+      pace.verdict(hub.times()).ifPresent(sentences::add);
     }
     return sentences;
-  }
-
-  private Optional<String> check(Hub.Wait wait) {
-    int waiting = wait.waiting().getFirst();
-    for (int missing : wait.missing()) {
-      if (workers.get(missing / ranks.processes()).exited || hub.hasEnded(missing)) {
-        hub.fail(
-            missing,
-            "It has ended, but %s still waits for it in %s. Each rank must take the same number of steps."
-                .formatted(name(waiting), wait.what()));
-      }
-    }
-    int missing = wait.missing().getFirst();
-    if (isOver(wait.since(), hub.timeout())) {
-      hub.fail(
-          missing,
-          "It has let %s wait for %d minutes in %s."
-              .formatted(name(waiting), hub.timeout().toMinutes(), wait.what()));
-    }
-    String sentence =
-        "The ranks have waited %d s for %s, in %s."
-            .formatted(LONG_WAIT.toSeconds(), name(missing), wait.what());
-    return Optional.of(sentence).filter(it -> isOver(wait.since(), LONG_WAIT) && toldWaits.add(it));
   }
 
   private boolean isSilent(Worker worker) {
@@ -274,10 +251,6 @@ public final class RankGroup {
   /** Whether a worker may still send something. */
   public synchronized boolean expectsMore() {
     return workers.stream().anyMatch(worker -> !worker.ended && !isSilent(worker));
-  }
-
-  public synchronized boolean hasAllFiles() {
-    return workers.stream().allMatch(worker -> worker.ended);
   }
 
   /** Whether the heartbeats since the last report have shown which workers are still there. */

@@ -18,7 +18,6 @@ class RankPaceTest {
   private final RankPace pace =
       new RankPace(
           new ScriptJob("0".repeat(64), null, 0, null, null, null, ranks),
-          ranks,
           List.of(new RankPlace("a", "desk"), new RankPlace("b", "laptop")));
 
   private static List<Piece.Times> after(int seconds, double... blocked) {
@@ -28,7 +27,7 @@ class RankPaceTest {
   }
 
   private Optional<String> verdict(List<Piece.Times> times) {
-    return pace.verdict(times, rank -> "rank " + rank);
+    return pace.verdict(times);
   }
 
   @Test
@@ -48,7 +47,7 @@ class RankPaceTest {
 
     assertThat(verdict(after(11, 0.9, 0.7)).orElseThrow())
         .contains("0.20 times as fast", "One computer alone would be faster")
-        .contains("The exchange takes 70 %", "20 % of it for rank 1", "--save-traffic");
+        .contains("The exchange takes 70 %", "20 % of it for rank 1 on laptop", "--save-traffic");
     assertThat(verdict(after(30, 0.9, 0.7))).isEmpty();
   }
 }

@@ -32,7 +32,7 @@ public record ScriptWorkspace(Path path) {
   }
 
   /** Returns empty for the first worker of a run that has not been resumed. */
-  public Optional<Integer> resumedAttempt() {
+  public Optional<Integer> attempt() {
     return numbers().findFirst();
   }
 

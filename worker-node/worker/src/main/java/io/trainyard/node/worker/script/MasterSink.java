@@ -46,7 +46,7 @@ public final class MasterSink implements ScriptSink {
       return new MasterSink(
           TrainyardClient.ofOwnCluster(config, node.tokenFile()),
           workspace.runId(),
-          workspace.resumedAttempt().orElse(null),
+          workspace.attempt().orElse(null),
           workspace.place());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,13 +153,9 @@ record RankLaunch(AttemptSpec attempt, RankOptions ranks, List<RankPlace> places
         * (int) places.stream().filter(it -> it.computer().equals(computer)).count();
   }
 
-  /**
-   * The further workers share their places in the run, and a new file comes before the old goes.
-   */
+  /** A new file comes before the old one goes, so each needs two places. */
   int mostSnapshots() {
-    return place == 0
-        ? FileSnapshots.MAX_FILES
-        : Math.max(1, ScriptLimits.MAX_FILES_OF_FURTHER_RANKS / (places.size() - 1) / 2);
+    return place == 0 ? FileSnapshots.MAX_FILES : ranks.filesOfFurtherWorker() / 2;
   }
 
   /** If this worker has ended the ranks for a reason of its own, the script is not to blame. */
@@ -166,6 +163,23 @@ record RankLaunch(AttemptSpec attempt, RankOptions ranks, List<RankPlace> places
     return stop.state() == RunState.FAILED
         ? new ScriptEnd(RunState.FAILED, stop.reason(), RankReport.EXIT_CODE_OF_LOSS)
         : stop;
+  }
+
+  /** Ends the part of a worker that has no spool from which its end could be sent. */
+  static void withdraw(ScriptSink master, String why) {
+    ScriptEnd end = asLoss(new ScriptEnd(RunState.FAILED, why, null));
+    for (long polls = ScriptLimits.RANK_PATIENCE.dividedBy(POLL); polls > 0; polls--) {
+      try {
+        master.end(end);
+        return;
+      } catch (TrainyardException e) {
+        LOG.debug("The master has not learned that this worker starts no ranks", e);
+        if (e.code().status() < 500) {
+          return;
+        }
+      }
+      LockSupport.parkNanos(POLL.toNanos());
+    }
   }
 
   /** Tells the master at once, because the others would wait while the files are sent. */

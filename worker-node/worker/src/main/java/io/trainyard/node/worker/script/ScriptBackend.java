@@ -78,6 +78,13 @@ public final class ScriptBackend implements TrainingBackend {
   }
 
   @Override
+  public void withdraw(Run run, String why) {
+    DaemonThreads.perTask("script-withdraw")
+        .execute(
+            () -> resources.withdraw(resources.workspaceOf(run, run.attemptNumber()), why + "."));
+  }
+
+  @Override
   public void release() {
     reserved.close();
     reserved = GpuLease.NONE;

@@ -1,6 +1,7 @@
 package io.trainyard.node.worker.script;
 
 import io.trainyard.node.config.ScriptOffers;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import io.trainyard.system.script.ScriptSink;
 import io.trainyard.system.script.queue.ScriptPermission;
@@ -40,6 +41,21 @@ public record ScriptResources(
 
   boolean allows(String person) {
     return offers.get().people().contains(person);
+  }
+
+  /** Returns 0 unless this is one of the further workers of a script with ranks. */
+  int placeIn(Run run) {
+    return Math.max(0, run.lastAttempt().orElseThrow().workers().indexOf(workerId));
+  }
+
+  ScriptWorkspace workspaceOf(Run run, int attempt) {
+    return workspaces.of(
+        ScriptWorkspace.nameOf(run.id(), attempt, run.resumed() != null, placeIn(run)));
+  }
+
+  /** Blocking. It writes no file, because the disk may be the cause. */
+  void withdraw(ScriptWorkspace workspace, String why) {
+    RankLaunch.withdraw(sinks.apply(workspace), workerId + " " + why);
   }
 
   ResultSink sinkFor(ScriptWorkspace workspace) {

@@ -14,7 +14,6 @@ import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.worker.AttemptSpec;
@@ -63,6 +62,7 @@ final class ScriptSession implements TrainingSession, Runnable {
   private final @Nullable RankLaunch ranks;
   private volatile boolean shuttingDown;
   private volatile boolean maySave;
+  private boolean announced;
 
   ScriptSession(
       AttemptSpec attempt,
@@ -79,13 +79,10 @@ final class ScriptSession implements TrainingSession, Runnable {
     List<ScriptFile> files =
         run.ranks().isPresent() ? RankPlace.asOneFolder(run.files()) : run.files();
     this.restored = files.stream().filter(file -> !file.describesRun()).toList();
-    Attempt opened = run.lastAttempt().orElseThrow();
-    int place = Math.max(0, opened.workers().indexOf(resources.workerId()));
-    this.ranks =
-        run.ranks().map(it -> new RankLaunch(attempt, it, opened.places(), place)).orElse(null);
-    String name =
-        ScriptWorkspace.nameOf(attempt.runId(), attempt.attempt(), resumed != null, place);
-    this.workspace = resources.workspaces().of(name);
+    List<RankPlace> places = run.lastAttempt().orElseThrow().places();
+    int place = resources.placeIn(run);
+    this.ranks = run.ranks().map(it -> new RankLaunch(attempt, it, places, place)).orElse(null);
+    this.workspace = resources.workspaceOf(run, attempt.attempt());
   }
 
   /** The master ends the run when it gets the end, so the outcome counts only if that fails. */
@@ -106,6 +103,10 @@ final class ScriptSession implements TrainingSession, Runnable {
       LOG.warn("The script of run {} has failed", attempt.runId(), e);
       outcome =
           new SessionOutcome.TemporaryFailure(RunError.of(EndReasons.INTERNAL, describe(e)), 0);
+      // The outcome counts only for the first worker, and only before its start.
+      if (ranks != null && !announced && (ranks.place() > 0 || begun.getNow(false))) {
+        resources.withdraw(workspace, "could not run the script: " + describe(e));
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -156,6 +157,7 @@ final class ScriptSession implements TrainingSession, Runnable {
       if (ranks != null) {
         end = stopped.isDone() ? RankLaunch.asLoss(stopped.join()) : end;
         RankLaunch.announce(sink, end);
+        announced = true;
       }
       if (!host.finish(collect(end, sink, steps), this::patience)) {
         LOG.warn("The rest of run {} waits in {}", attempt.runId(), workspace.path());
