@@ -21,6 +21,7 @@ import io.trainyard.contract.script.ScriptTraining;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -131,13 +132,20 @@ public final class ScriptsClient {
 
   /** Stores the zip file with a folder or with data, unless the caller has sent it before. */
   public ScriptArchive storeArchive(String sha256, Path zip, TransferProgress progress) {
+    return findArchive(sha256)
+        .orElseGet(
+            () -> upload(Call.of(Route.SCRIPT_ARCHIVE_STORE), zip, progress, ScriptArchive.class));
+  }
+
+  /** Returns empty unless the caller has sent a zip file with this hash, and it is still stored. */
+  public Optional<ScriptArchive> findArchive(String sha256) {
     try {
-      return calls.json(Call.of(Route.SCRIPT_ARCHIVE, sha256), ScriptArchive.class);
+      return Optional.of(calls.json(Call.of(Route.SCRIPT_ARCHIVE, sha256), ScriptArchive.class));
     } catch (TrainyardException e) {
       if (e.code() != ErrorCode.NOT_FOUND) {
         throw e;
       }
-      return upload(Call.of(Route.SCRIPT_ARCHIVE_STORE), zip, progress, ScriptArchive.class);
+      return Optional.empty();
     }
   }
 

@@ -1,8 +1,10 @@
 package io.trainyard.desktop.shared.script;
 
+import io.trainyard.client.ScriptsClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ResumeRequest;
+import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
@@ -13,7 +15,9 @@ import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.localcluster.script.ScriptUpload;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The requests of the dialogs for scripts. Blocking. */
@@ -32,16 +36,26 @@ public final class ScriptSender {
       return new ScriptRequest(draft.earlier().withCommand(draft.command()), null, null);
     }
     say.accept(context.texts().get("script.packing"));
-    ScriptUpload.Store store =
-        (_, sha256, zip) ->
-            context.client().scripts().storeArchive(sha256, zip, progress(context, say)).id();
+    ScriptUpload.Store store = new Archives(context.client().scripts(), progress(context, say));
     LocalComputer local = context.computer();
     // The form has shown what is sent, in the user's language.
-    ScriptSpec spec =
-        draft.upload().send(local.environment(), local.home().folder(), store, _ -> {});
+    ScriptSpec spec = draft.upload().send(local.environment(), local.home(), store, _ -> {});
     ScriptJob job = Objects.requireNonNull(spec.job()).with(draft.ranks());
     ScriptArguments.remember(job, draft);
     return new ScriptRequest(spec.withJob(job), null, null);
+  }
+
+  private record Archives(ScriptsClient scripts, TransferProgress progress)
+      implements ScriptUpload.Store {
+    @Override
+    public Optional<String> find(String sha256) {
+      return scripts.findArchive(sha256).map(ScriptArchive::id);
+    }
+
+    @Override
+    public String store(String what, String sha256, Path zip) {
+      return scripts.storeArchive(sha256, zip, progress).id();
+    }
   }
 
   static SearchView search(PageContext context, ScriptSearchDraft search, Consumer<String> say)

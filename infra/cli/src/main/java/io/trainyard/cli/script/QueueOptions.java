@@ -3,6 +3,7 @@ package io.trainyard.cli.script;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.TransferProgressLine;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptSpec;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -56,10 +58,7 @@ public final class QueueOptions {
     var upload = new ScriptUpload(folder, null, data, gpus, command, variables);
     try {
       return upload.send(
-          console.environment(),
-          console.ownHome().folder(),
-          new Sender(output),
-          output.messages()::say);
+          console.environment(), console.ownHome(), new Sender(output), output.messages()::say);
     } catch (NotSentException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }
@@ -94,12 +93,21 @@ public final class QueueOptions {
     }
 
     @Override
-    public String store(String what, String sha256, Path zip) {
+    public Optional<String> find(String sha256) {
+      return afterPacking().scripts().findArchive(sha256).map(ScriptArchive::id);
+    }
+
+    private TrainyardClient afterPacking() {
       if (packing != null) {
         packing.close();
         packing = null;
       }
-      TrainyardClient client = output.context().ensureUp(true);
+      return output.context().ensureUp(true);
+    }
+
+    @Override
+    public String store(String what, String sha256, Path zip) {
+      TrainyardClient client = afterPacking();
       try (var sending = output.progress("Sending " + what)) {
         return client.scripts().storeArchive(sha256, zip, sending).id();
       }

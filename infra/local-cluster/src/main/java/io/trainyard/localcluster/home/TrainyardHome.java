@@ -199,6 +199,11 @@ public record TrainyardHome(Path folder) {
     return folder.resolve("cache").resolve("mnist");
   }
 
+  /** The hashes of the data folders that have been sent with scripts. */
+  public Path packedData() {
+    return folder.resolve("cache").resolve("packed-data");
+  }
+
   /** The secrets of the cluster in containers, if Trainyard is installed as a package. */
   public Path composeSecrets() {
     return folder.resolve("compose");

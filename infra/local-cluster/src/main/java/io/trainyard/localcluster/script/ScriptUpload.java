@@ -4,15 +4,18 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.Secrets;
+import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.script.NotSentException.Why;
 import io.trainyard.localcluster.sharing.ComputerName;
 import io.trainyard.system.file.PatientFiles;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +33,13 @@ public record ScriptUpload(
     int gpus,
     List<String> command,
     Map<String, String> variables) {
+  private static final String DATA = "the data";
+
   /** Takes the zip files. {@code what} is "the folder" or "the data". */
   public interface Store {
+    /** Returns the id of the archive with this hash, if the cluster has it. */
+    Optional<String> find(String sha256);
+
     /** Returns the id of the archive. */
     String store(String what, String sha256, Path zip);
 
@@ -62,7 +70,7 @@ public record ScriptUpload(
 
   /** Checks the command and both folders before it sends anything. */
   public ScriptSpec send(
-      Map<String, String> environment, Path temporary, Store store, Consumer<String> say)
+      Map<String, String> environment, TrainyardHome home, Store store, Consumer<String> say)
       throws IOException {
     String computer = ComputerName.ofThisComputer(environment);
     String commit = Git.commit(folder).orElse(null);
@@ -78,11 +86,11 @@ public record ScriptUpload(
     if (contents.data() != null) {
       // The master forgets an unused archive after an hour, so the slow one goes first.
       contents.data().sentences().forEach(say);
-      sentData = upload(contents.data(), "the data", temporary, store);
+      sentData = uploadData(contents.data(), home, store);
       say.accept("The script gets the data as the folder \"" + contents.dataPath() + "\".");
     }
     contents.script().sentences().forEach(say);
-    String sent = upload(contents.script(), "the folder", temporary, store);
+    String sent = upload(contents.script(), "the folder", home, store).id();
     var job = new ScriptJob(sent, sentData, gpus, contents.dataPath(), null, variables, null);
     return spec.withJob(job);
   }
@@ -105,12 +113,36 @@ public record ScriptUpload(
     return path;
   }
 
-  private static String upload(SentFolder files, String what, Path temporary, Store store)
+  /**
+   * Packing takes far longer than reading, so an empty file named FINGERPRINT.SHA256 remembers each
+   * zip file of data.
+   */
+  private static String uploadData(SentFolder data, TrainyardHome home, Store store)
       throws IOException {
-    Path zip = Files.createTempFile(temporary, "upload", ".zip");
+    Path memory = Files.createDirectories(home.packedData());
+    String known = data.fingerprint((done, all) -> store.packed(DATA, done, all)) + ".";
+    try (DirectoryStream<Path> notes = Files.newDirectoryStream(memory, known + "*")) {
+      for (Path note : notes) {
+        Optional<String> id = store.find(note.toFile().getName().substring(known.length()));
+        if (id.isPresent()) {
+          return id.get();
+        }
+      }
+    }
+    Sent sent = upload(data, DATA, home, store);
+    Files.write(memory.resolve(sent.zip().fingerprint() + "." + sent.zip().sha256()), new byte[0]);
+    return sent.id();
+  }
+
+  private record Sent(String id, SentFolder.Packed zip) {}
+
+  private static Sent upload(SentFolder files, String what, TrainyardHome home, Store store)
+      throws IOException {
+    Path zip = Files.createTempFile(home.folder(), "upload", ".zip");
     zip.toFile().deleteOnExit();
     try {
-      return store.store(what, files.pack(zip, (done, all) -> store.packed(what, done, all)), zip);
+      SentFolder.Packed packed = files.pack(zip, (done, all) -> store.packed(what, done, all));
+      return new Sent(store.store(what, packed.sha256(), zip), packed);
     } finally {
       PatientFiles.delete(zip);
     }

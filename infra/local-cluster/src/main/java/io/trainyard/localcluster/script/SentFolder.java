@@ -13,6 +13,8 @@ import io.trainyard.system.script.queue.KeyFiles;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -208,34 +210,57 @@ public final class SentFolder {
     return all;
   }
 
-  /** Writes the zip file, and returns its SHA-256. */
-  String pack(Path zip, BiConsumer<Long, Long> progress) throws IOException {
+  /** The SHA-256 of a zip file, and the {@link #fingerprint} of what was read for it. */
+  record Packed(String sha256, String fingerprint) {}
+
+  Packed pack(Path zip, BiConsumer<Long, Long> progress) throws IOException {
     MessageDigest hash = Digests.sha256();
-    long done = 0;
+    String fingerprint;
     try (var out =
         new ZipOutputStream(
             new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(zip), hash)))) {
       out.setLevel(Deflater.BEST_SPEED);
+      fingerprint = read(out, progress);
+    }
+    return new Packed(HexFormat.of().formatHex(hash.digest()), fingerprint);
+  }
+
+  /** Hashes the names and the contents, which is many times as fast as packing them. */
+  String fingerprint(BiConsumer<Long, Long> progress) throws IOException {
+    return read(null, progress);
+  }
+
+  private String read(@Nullable ZipOutputStream zip, BiConsumer<Long, Long> progress)
+      throws IOException {
+    MessageDigest all = Digests.sha256();
+    MessageDigest one = Digests.sha256();
+    var out = new DigestOutputStream(zip == null ? OutputStream.nullOutputStream() : zip, one);
+    long done = 0;
+    try {
       for (Map.Entry<String, Path> file : entries.entrySet()) {
-        ZipEntry entry = entry(file.getKey());
-        out.putNextEntry(entry);
-        done += entry.isDirectory() ? 0 : Files.copy(file.getValue(), out);
+        begin(zip, file.getKey(), all);
+        done += file.getKey().endsWith("/") ? 0 : Files.copy(file.getValue(), out);
+        all.update(one.digest());
         progress.accept(done, bytes);
-      }
-      if (changes.length > 0) {
-        out.putNextEntry(entry(ScriptJob.CHANGES_ENTRY));
-        out.write(changes);
       }
     } catch (AccessDeniedException e) {
       throw unreadable(e);
     }
-    return HexFormat.of().formatHex(hash.digest());
+    if (changes.length > 0) {
+      begin(zip, ScriptJob.CHANGES_ENTRY, all);
+      out.write(changes);
+    }
+    return HexFormat.of().formatHex(all.digest(one.digest()));
   }
 
-  private static ZipEntry entry(String name) {
-    ZipEntry entry = new ZipEntry(name);
-    entry.setTimeLocal(NO_TIME);
-    return entry;
+  private static void begin(@Nullable ZipOutputStream zip, String name, MessageDigest names)
+      throws IOException {
+    names.update((name + "\0").getBytes(StandardCharsets.UTF_8));
+    if (zip != null) {
+      ZipEntry entry = new ZipEntry(name);
+      entry.setTimeLocal(NO_TIME);
+      zip.putNextEntry(entry);
+    }
   }
 
   private static NotSentException unreadable(AccessDeniedException e) {

@@ -10,8 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +74,46 @@ class SentFolderTest {
 
     Files.writeString(folder.resolve("train.py"), "changed");
     assertThat(hash()).isNotEqualTo(first);
+  }
+
+  @Test
+  void dataIsPackedAgainOnlyIfItHasChangedOrTheClusterLacksIt() throws IOException {
+    write("train.py", "data/a");
+    Cluster cluster = new Cluster(new HashSet<>(), new ArrayList<>());
+    String first = sendData(cluster);
+    assertThat(sendData(cluster)).isEqualTo(first);
+    assertThat(cluster.packed()).containsOnlyOnce("the data");
+
+    cluster.archives().clear();
+    assertThat(sendData(cluster)).isEqualTo(first).isIn(cluster.archives());
+
+    Path file = folder.resolve("data/a");
+    FileTime time = Files.getLastModifiedTime(file);
+    Files.writeString(file, "x".repeat((int) Files.size(file)));
+    Files.setLastModifiedTime(file, time);
+    String changed = sendData(cluster);
+    Files.move(file, folder.resolve("data/b"));
+    assertThat(List.of(first, changed, sendData(cluster))).doesNotHaveDuplicates();
+  }
+
+  private record Cluster(Set<String> archives, List<String> packed) implements ScriptUpload.Store {
+    @Override
+    public Optional<String> find(String sha256) {
+      return Optional.of(sha256).filter(archives::contains);
+    }
+
+    @Override
+    public String store(String what, String sha256, Path zip) {
+      packed.add(what);
+      archives.add(sha256);
+      return sha256;
+    }
+  }
+
+  private String sendData(Cluster cluster) throws IOException {
+    var upload = new ScriptUpload(folder, null, Path.of("data"), 0, List.of("python"), Map.of());
+    var spec = upload.send(System.getenv(), new TrainyardHome(elsewhere), cluster, _ -> {});
+    return Objects.requireNonNull(Objects.requireNonNull(spec.job()).data());
   }
 
   @Test
@@ -144,7 +189,7 @@ class SentFolderTest {
   }
 
   private String hash() throws IOException {
-    return script().pack(elsewhere.resolve("folder.zip"), (_, _) -> {});
+    return script().pack(elsewhere.resolve("folder.zip"), (_, _) -> {}).sha256();
   }
 
   private SentFolder script() throws IOException {

@@ -1,6 +1,7 @@
 package io.trainyard.system.script;
 
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ScriptEnd;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -129,6 +130,7 @@ public final class ExitReason {
     String after = last.isEmpty() ? null : "Exit code " + code + ", after: " + last;
     return switch (code) {
       case 1 -> cause().or(() -> uncaught().findFirst()).orElse(after);
+      case RankReport.EXIT_CODE_OF_LOSS -> last.isEmpty() ? null : last;
       case 137 -> "The script was killed (signal 9), perhaps because the memory was full.";
       case 139 -> "The script crashed with a segmentation fault (signal 11).";
       case 143 -> "The script was terminated (signal 15).";
