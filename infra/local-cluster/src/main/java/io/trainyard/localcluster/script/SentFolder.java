@@ -36,6 +36,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
+import java.util.zip.Adler32;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -233,29 +236,32 @@ public final class SentFolder {
   private String read(@Nullable ZipOutputStream zip, BiConsumer<Long, Long> progress)
       throws IOException {
     MessageDigest all = Digests.sha256();
-    MessageDigest one = Digests.sha256();
-    var out = new DigestOutputStream(zip == null ? OutputStream.nullOutputStream() : zip, one);
+    // Unlike SHA-256, these are fast in a JVM that has just started. CRC-32 would miss changes
+    // of PNG and zip files, in which each part is followed by its own CRC-32.
+    var first =
+        new CheckedOutputStream(zip == null ? OutputStream.nullOutputStream() : zip, new Adler32());
+    var out = new CheckedOutputStream(first, new CRC32C());
     long done = 0;
     try {
       for (Map.Entry<String, Path> file : entries.entrySet()) {
-        begin(zip, file.getKey(), all);
+        begin(zip, file.getKey());
         done += file.getKey().endsWith("/") ? 0 : Files.copy(file.getValue(), out);
-        all.update(one.digest());
+        String state =
+            done + " " + first.getChecksum().getValue() + " " + out.getChecksum().getValue();
+        all.update((file.getKey() + "\0" + state + "\0").getBytes(StandardCharsets.UTF_8));
         progress.accept(done, bytes);
       }
     } catch (AccessDeniedException e) {
       throw unreadable(e);
     }
     if (changes.length > 0) {
-      begin(zip, ScriptJob.CHANGES_ENTRY, all);
+      begin(zip, ScriptJob.CHANGES_ENTRY);
       out.write(changes);
     }
-    return HexFormat.of().formatHex(all.digest(one.digest()));
+    return HexFormat.of().formatHex(all.digest(changes));
   }
 
-  private static void begin(@Nullable ZipOutputStream zip, String name, MessageDigest names)
-      throws IOException {
-    names.update((name + "\0").getBytes(StandardCharsets.UTF_8));
+  private static void begin(@Nullable ZipOutputStream zip, String name) throws IOException {
     if (zip != null) {
       ZipEntry entry = new ZipEntry(name);
       entry.setTimeLocal(NO_TIME);

@@ -41,10 +41,8 @@ record TaskClaimer(WorkerContext context, Owner owner, Slot slot, Consumer<Task>
   private void decide(Task task, RunRegistry registry, CompletableFuture<Void> decided) {
     AttemptOwnership ownership = new AttemptOwnership(task.runId(), task.attempt(), owner);
     if (context.journal().needsUpgrade() || !ownership.isOpen(registry)) {
-      LOG.atInfo()
-          .addKeyValue("runId", task.runId())
-          .addKeyValue("attempt", task.attempt())
-          .log("skipped a task whose attempt is no longer open");
+      // Without the key runId, so that it is not among the lines of a script.
+      LOG.info("skipped attempt {} of {}, which is no longer open", task.attempt(), task.runId());
       decided.complete(null);
       return;
     }
