@@ -107,9 +107,10 @@ final class MetricCard implements AutoCloseable {
         chart.setSeries(List.copyOf(series.values()));
       }
       Double last = curves.last(curve.name());
+      String label = Objects.requireNonNull(group).label(curve.name());
       legend
           .get(curve.colour())
-          .setText(curve.name() + (last == null ? "" : "  " + words.value(curve.name(), last)));
+          .setText(label + (last == null ? "" : "  " + words.value(curve.name(), last)));
     }
   }
 

@@ -63,6 +63,16 @@ record MetricGroup(String quantity, List<String> names) {
     return names.contains(RankMetrics.SPEED_UP) || names.contains(RankMetrics.LINK);
   }
 
+  /** The whole names of four ranks do not fit into a legend. */
+  String label(String name) {
+    if (names.size() == 1 || RankMetrics.quantity(name).isEmpty()) {
+      return name;
+    }
+    return name.equals(names.getFirst())
+        ? name.substring("auto/".length())
+        : name.replaceAll("\\D", "") + ":";
+  }
+
   boolean matches(String typed) {
     String part = typed.strip().toLowerCase(Locale.ROOT);
     return names.stream().anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(part));

@@ -71,4 +71,12 @@ class MetricGroupTest {
         .flatMap(MetricGroup::names)
         .startsWith("auto/loss", "reward", "auto/ranks/speed_up");
   }
+
+  @Test
+  void ranksHaveShortLabels() {
+    List<String> names = List.of("auto/rank0/memory", "auto/rank12/memory");
+    MetricGroup group = MetricGroup.of(names, null).getFirst();
+
+    assertThat(names).map(group::label).containsExactly("rank0/memory", "12:");
+  }
 }
