@@ -53,11 +53,7 @@ abstract class QueuedScriptFixture {
                 List.of(python.toString(), "-c", "import site; print(site.getsitepackages()[0])"))
             .out()
             .strip();
-    Path smi =
-        Files.writeString(
-            tools.resolve("nvidia-smi"),
-            "#!/bin/sh\necho '0, GPU-a, Fake One, 8192'; echo '1, GPU-b, Fake Two, 8192'\n");
-    assertThat(smi.toFile().setExecutable(true)).isTrue();
+    imagineGpus(tools);
     wheel("trainyard", "99", "");
     wheel("helper", "1", "Requires-Dist: trainyard\n");
     wheel("greedy", "1", "Requires-Dist: trainyard>=99\n");
@@ -86,6 +82,14 @@ abstract class QueuedScriptFixture {
     assertThat(cluster.home().resolve("allowed-scripts")).doesNotExist();
     assertThat(cluster.succeed("scripts", "allow", "host", "--yes").out().lines())
         .containsAll(ScriptPermission.warning(hasSandbox()));
+  }
+
+  static void imagineGpus(Path programs) throws IOException {
+    Path smi =
+        Files.writeString(
+            programs.resolve("nvidia-smi"),
+            "#!/bin/sh\necho '0, GPU-a, Fake One, 8192'; echo '1, GPU-b, Fake Two, 8192'\n");
+    assertThat(smi.toFile().setExecutable(true)).isTrue();
   }
 
   @AfterAll

@@ -263,21 +263,4 @@ class QueuedScriptIT extends QueuedScriptFixture {
     assertThat(cluster.post("/api/v1/runs/" + id + "/end", Map.of("state", "FAILED")).statusCode())
         .isEqualTo(409);
   }
-
-  @Test
-  void eachGpuGetsARank() throws IOException {
-    Files.writeString(
-        folder.resolve("train.py"),
-        """
-        import os, torch.distributed as dist
-        dist.init_process_group("nccl")
-        dist.barrier()
-        print(*map(os.getenv, ["LOCAL_RANK", "WORLD_SIZE", "CUDA_VISIBLE_DEVICES"]))
-        """);
-
-    ShellCommand.Result result = queue("--workers", "1", "--gpus", "2", "python", "train.py");
-
-    assertThat(result.exitCode()).as(result.err()).isZero();
-    assertThat(result.out().lines()).containsExactlyInAnyOrder("0 2 0,1", "[rank1]: 1 2 0,1");
-  }
 }

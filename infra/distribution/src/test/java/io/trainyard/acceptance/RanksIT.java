@@ -26,13 +26,15 @@ class RanksIT {
   private static TestCluster cluster;
   private static Path python;
 
+  @TempDir static Path tools;
   @TempDir Path folder;
 
   @BeforeAll
-  static void start() {
+  static void start() throws IOException {
     python = Path.of(RealWeights.python("pytorch-benchmark", "infra/benchmarks"));
-    cluster =
-        TestCluster.embedded(Map.of("PATH", python.getParent() + ":" + System.getenv("PATH")));
+    QueuedScriptFixture.imagineGpus(tools);
+    String path = tools + ":" + python.getParent() + ":" + System.getenv("PATH");
+    cluster = TestCluster.embedded(Map.of("PATH", path));
     cluster.succeed("scripts", "allow", "host", "--yes");
   }
 
@@ -107,6 +109,23 @@ class RanksIT {
     ShellCommand.Result result = run("--workers 2", "train.py");
 
     assertThat(result.err()).contains("The ranks start: 0 to 1 on ", "succeeded", ": model.pt");
+  }
+
+  @Test
+  void eachGpuGetsARank() throws IOException {
+    Files.writeString(
+        folder.resolve("train.py"),
+        """
+        import os, torch.distributed as dist
+        dist.init_process_group("nccl")
+        dist.barrier()
+        print(*map(os.getenv, ["LOCAL_RANK", "WORLD_SIZE", "CUDA_VISIBLE_DEVICES"]))
+        """);
+
+    ShellCommand.Result result = run("--workers 1 --gpus 2", "train.py");
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.err().lines()).contains("0 2 0,1", "[rank1]: 1 2 0,1");
   }
 
   @ParameterizedTest

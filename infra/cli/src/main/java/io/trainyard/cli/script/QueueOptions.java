@@ -80,16 +80,37 @@ public final class QueueOptions {
 
   private static final class Sender implements ScriptUpload.Store {
     private final QueuedScript output;
-    private @Nullable TransferProgressLine packing;
+    private @Nullable TransferProgressLine line;
+    private String shown = "";
 
     Sender(QueuedScript output) {
       this.output = output;
     }
 
     @Override
+    public void read(String what, long done, long total) {
+      show("Reading " + what).moved(done, total);
+    }
+
+    @Override
     public void packed(String what, long done, long total) {
-      packing = packing == null ? output.progress("Packing " + what) : packing;
-      packing.moved(done, total);
+      show("Packing " + what).moved(done, total);
+    }
+
+    private TransferProgressLine show(String step) {
+      if (!step.equals(shown)) {
+        endLine();
+      }
+      shown = step;
+      line = line == null ? output.progress(step) : line;
+      return line;
+    }
+
+    private void endLine() {
+      if (line != null) {
+        line.close();
+        line = null;
+      }
     }
 
     @Override
@@ -98,10 +119,7 @@ public final class QueueOptions {
     }
 
     private TrainyardClient afterPacking() {
-      if (packing != null) {
-        packing.close();
-        packing = null;
-      }
+      endLine();
       return output.context().ensureUp(true);
     }
 

@@ -43,6 +43,8 @@ public record ScriptUpload(
     /** Returns the id of the archive. */
     String store(String what, String sha256, Path zip);
 
+    default void read(String what, long done, long total) {}
+
     default void packed(String what, long done, long total) {}
   }
 
@@ -120,7 +122,7 @@ public record ScriptUpload(
   private static String uploadData(SentFolder data, TrainyardHome home, Store store)
       throws IOException {
     Path memory = Files.createDirectories(home.packedData());
-    String known = data.fingerprint((done, all) -> store.packed(DATA, done, all)) + ".";
+    String known = data.fingerprint((done, all) -> store.read(DATA, done, all)) + ".";
     try (DirectoryStream<Path> notes = Files.newDirectoryStream(memory, known + "*")) {
       for (Path note : notes) {
         Optional<String> id = store.find(note.toFile().getName().substring(known.length()));

@@ -12,6 +12,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.system.script.ScriptSink;
 import io.trainyard.system.script.queue.ScriptPermission;
+import io.trainyard.system.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -22,7 +23,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,18 +171,23 @@ record RankLaunch(AttemptSpec attempt, RankOptions ranks, List<RankPlace> places
   /** Ends the part of a worker that has no spool from which its end could be sent. */
   static void withdraw(ScriptSink master, String why) {
     ScriptEnd end = asLoss(new ScriptEnd(RunState.FAILED, why, null));
-    for (long polls = ScriptLimits.RANK_PATIENCE.dividedBy(POLL); polls > 0; polls--) {
+    sendSoon(master, end, ScriptLimits.RANK_PATIENCE.dividedBy(POLL));
+  }
+
+  private static void sendSoon(ScriptSink master, ScriptEnd end, long tries) {
+    Executor timer =
+        CompletableFuture.delayedExecutor(
+            POLL.toMillis(), TimeUnit.MILLISECONDS, DaemonThreads.perTask("script-withdraw"));
+    timer.execute(() -> {
       try {
         master.end(end);
-        return;
       } catch (TrainyardException e) {
         LOG.debug("The master has not learned that this worker starts no ranks", e);
-        if (e.code().status() < 500) {
-          return;
+        if (e.code().status() >= 500 && tries > 1) {
+          sendSoon(master, end, tries - 1);
         }
       }
-      LockSupport.parkNanos(POLL.toNanos());
-    }
+    });
   }
 
   /** Tells the master at once, because the others would wait while the files are sent. */

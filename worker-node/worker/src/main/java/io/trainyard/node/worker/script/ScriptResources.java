@@ -53,7 +53,7 @@ public record ScriptResources(
         ScriptWorkspace.nameOf(run.id(), attempt, run.resumed() != null, placeIn(run)));
   }
 
-  /** Blocking. It writes no file, because the disk may be the cause. */
+  /** Reads the token, but writes no file, because the disk may be the cause. */
   void withdraw(ScriptWorkspace workspace, String why) {
     RankLaunch.withdraw(sinks.apply(workspace), workerId + " " + why);
   }

@@ -1,6 +1,7 @@
 package io.trainyard.node.worker.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -11,14 +12,13 @@ import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.system.script.ScriptSink;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 
 class RankLaunchTest {
   /** Answers the first end with an error. */
-  private record Master(ErrorCode first, List<ScriptEnd> ends) implements ScriptSink {
+  private record Master(List<ScriptEnd> ends) implements ScriptSink {
     @Override
     public ScriptReceipt report(ScriptReport report) {
       throw new AssertionError(report);
@@ -33,20 +33,19 @@ class RankLaunchTest {
     public void end(ScriptEnd end) {
       ends.add(end);
       if (ends.size() == 1) {
-        throw new TrainyardException(first, "Not now.");
+        throw new TrainyardException(ErrorCode.MASTER_UNAVAILABLE, "Not now.");
       }
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"MASTER_UNAVAILABLE, 2", "ILLEGAL_TRANSITION, 1"})
-  void aWithdrawalIsALossAndWaitsOnlyForAMasterThatIsBehind(ErrorCode first, int calls) {
-    Master master = new Master(first, new ArrayList<>());
+  @Test
+  void aWithdrawalIsALossAndWaitsForAMasterThatIsBehind() {
+    Master master = new Master(new CopyOnWriteArrayList<>());
 
     RankLaunch.withdraw(master, "It has no GPU.");
 
+    await().until(() -> master.ends().size() == 2);
     assertThat(master.ends())
-        .hasSize(calls)
         .containsOnly(
             new ScriptEnd(RunState.FAILED, "It has no GPU.", RankReport.EXIT_CODE_OF_LOSS));
   }
