@@ -241,7 +241,17 @@ class RankGroupsTest {
   }
 
   @Test
-  void soDoesAPowerCutOfItsComputer() {
+  void theReasonOfALossHasNoExitCode() {
+    start(0);
+
+    end(0, new ScriptEnd(RunState.FAILED, "Exit code 75, after: The master was restarted.", 75));
+    end(1, STOPPED);
+
+    assertThat(run().reason()).isEqualTo("Rank 0 on desk: The master was restarted.");
+  }
+
+  @Test
+  void aPowerCutOfTheMastersComputerCountsAsALoss() {
     start(1);
     groups = newMaster();
 

@@ -1,7 +1,6 @@
 package io.trainyard.system.script;
 
 import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.script.RankReport;
 import io.trainyard.contract.script.ScriptEnd;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +18,7 @@ public final class ExitReason {
   /** Begins the lines of a rank. */
   public static final Pattern RANK = Pattern.compile("^\\[rank(\\d{1,5})]: ?");
 
-  /** The reason that is given by whoever finds what such a process has left. */
+  /** A later worker gives this reason for a script whose end nobody has recorded. */
   public static final String HOST_KILLED =
       "The process that ran the script was killed, or its computer went down.";
 
@@ -83,6 +82,11 @@ public final class ExitReason {
     }
   }
 
+  /** Leaves only the last line of the output, for an exit code that was not the script's own. */
+  public static String withoutCode(String reason) {
+    return reason.replaceFirst("^Exit code \\d+, after: ", "");
+  }
+
   public static boolean isConsequence(String reason) {
     return CONSEQUENCE.matcher(reason).find();
   }
@@ -130,7 +134,6 @@ public final class ExitReason {
     String after = last.isEmpty() ? null : "Exit code " + code + ", after: " + last;
     return switch (code) {
       case 1 -> cause().or(() -> uncaught().findFirst()).orElse(after);
-      case RankReport.EXIT_CODE_OF_LOSS -> last.isEmpty() ? null : last;
       case 137 -> "The script was killed (signal 9), perhaps because the memory was full.";
       case 139 -> "The script crashed with a segmentation fault (signal 11).";
       case 143 -> "The script was terminated (signal 15).";

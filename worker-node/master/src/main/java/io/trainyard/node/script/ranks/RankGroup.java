@@ -179,7 +179,8 @@ public final class RankGroup {
       Integer code = end.exitCode();
       boolean lost =
           Objects.equals(code, RankReport.EXIT_CODE_OF_LOSS) || why.equals(ExitReason.HOST_KILLED);
-      fail(rank, named.replaceFirst(""), lost ? null : code, lost);
+      String own = named.replaceFirst("");
+      fail(rank, lost ? ExitReason.withoutCode(own) : own, lost ? null : code, lost);
     }
   }
 
