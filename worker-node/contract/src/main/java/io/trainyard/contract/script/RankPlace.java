@@ -63,10 +63,10 @@ public record RankPlace(String worker, String computer) {
     Set<String> shared =
         further.stream()
             .filter(first::contains)
-            .map(RankPlace::unnumbered)
+            .map(ScriptFile::familyOf)
             .collect(Collectors.toSet());
     return further.stream()
-        .filter(folder -> !first.contains(folder) && shared.contains(unnumbered(folder)))
+        .filter(folder -> !first.contains(folder) && shared.contains(ScriptFile.familyOf(folder)))
         .collect(Collectors.toSet());
   }
 
@@ -78,10 +78,6 @@ public record RankPlace(String worker, String computer) {
     return IntStream.range(0, name.length())
         .filter(at -> name.charAt(at) == '/')
         .mapToObj(at -> name.substring(0, at));
-  }
-
-  private static String unnumbered(String folder) {
-    return folder.replaceAll("\\d+", "0");
   }
 
   private static String ownName(ScriptFile file) {

@@ -45,4 +45,9 @@ public record ScriptFile(String name, String id, long bytes, @Nullable Long modi
         "name",
         "The name of a file must be a relative path of up to 250 printable characters, without \"..\", \\ and :.");
   }
+
+  /** The same for the files and folders that a script writes again under new numbers. */
+  public static String familyOf(String name) {
+    return name.replaceAll("(?<!\\.h)\\d+", "0"); // The extension .h5 stays.
+  }
 }

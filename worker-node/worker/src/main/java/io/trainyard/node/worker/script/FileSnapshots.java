@@ -136,7 +136,7 @@ final class FileSnapshots {
     for (Map.Entry<String, WrittenFiles.Entry> file : chosen.entrySet()) {
       String name = file.getKey();
       if (!file.getValue().equals(taken.get(name)) && !store(name, file.getValue())) {
-        waiting.add(ScriptResults.familyOf(name));
+        waiting.add(ScriptFile.familyOf(name));
       }
     }
     refusals.keySet().retainAll(chosen.values());
@@ -144,7 +144,7 @@ final class FileSnapshots {
     // A file that waits may be the successor of these.
     List<String> before = List.copyOf(outdated);
     for (String family : waiting) {
-      newest(before, name -> ScriptResults.familyOf(name).equals(family))
+      newest(before, name -> ScriptFile.familyOf(name).equals(family))
           .or(() ->
               newest(before, name -> ScriptFile.isWeights(name) && ScriptFile.isWeights(family)))
           .ifPresent(outdated::remove);

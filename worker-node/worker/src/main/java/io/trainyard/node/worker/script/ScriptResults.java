@@ -66,11 +66,6 @@ final class ScriptResults {
             .toList();
   }
 
-  /** The same for the files that a script writes again under new numbers. */
-  static String familyOf(String name) {
-    return name.replaceAll("(?<!\\.h)\\d+", "0"); // The extension .h5 stays.
-  }
-
   boolean hasWeights() {
     return files.values().stream()
         .anyMatch(file -> ScriptFile.isWeights(file.path()) && refusal(file, 0).isEmpty());

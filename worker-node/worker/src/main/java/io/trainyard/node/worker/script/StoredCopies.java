@@ -61,10 +61,9 @@ record StoredCopies(Map<String, Long> bytes, List<String> deleted, boolean succe
 
   /** Weights with another number are about as large. Their headers differ by some bytes. */
   private long usualBytes(String name) {
-    String family = ScriptResults.familyOf(name);
+    String family = ScriptFile.familyOf(name);
     return bytes.entrySet().stream()
-        .filter(
-            it -> ScriptFile.isWeights(name) && ScriptResults.familyOf(it.getKey()).equals(family))
+        .filter(it -> ScriptFile.isWeights(name) && ScriptFile.familyOf(it.getKey()).equals(family))
         .mapToLong(it -> it.getValue() - it.getValue() / 100)
         .min()
         .orElse(0);
