@@ -72,7 +72,7 @@ public final class SampleScripts {
     Instant first = Instant.EPOCH;
     Instant second = first.plus(Duration.ofDays(1));
     var resumption =
-        new Resumption(1, 0, 1, new Resumption.Steps(0, 0), 60_000, List.of(), List.of());
+        new Resumption(1, 0, 1, new Resumption.Steps(0, 0), 60_000, List.of(), List.of(), null);
     return run(
         id,
         RunState.SUCCEEDED,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param tookMillis how long those attempts have run together
  * @param earlier at most {@link #MAX_EARLIER}, the oldest first
  * @param keys hashes of the idempotency keys of the latest resumes, this one last
+ * @param lostWorker the worker whose loss has caused this resume; null if a person has asked for it
  */
 public record Resumption(
     int afterAttempt,
@@ -24,7 +25,8 @@ public record Resumption(
     Steps steps,
     long tookMillis,
     List<Earlier> earlier,
-    List<String> keys) {
+    List<String> keys,
+    @Nullable String lostWorker) {
   public static final int MAX_EARLIER = 3;
 
   public Resumption {
@@ -85,6 +87,6 @@ public record Resumption(
 
   Resumption withoutEarlier() {
     return new Resumption(
-        afterAttempt, addedArguments, sequence, steps, tookMillis, List.of(), List.of());
+        afterAttempt, addedArguments, sequence, steps, tookMillis, List.of(), List.of(), lostWorker);
   }
 }

@@ -178,15 +178,17 @@ public final class RankGroups {
   private void conclude(Run run, RankGroup group, RankGroup.Outcome outcome) {
     ScriptInbox inbox = resumes.tracker().inbox(run);
     RankOptions ranks = run.ranks().orElseThrow();
-    boolean restarts = outcome.lost() && ranks.restarts() > 0 && goesOn(run);
-    if (restarts && !group.isQuiet()) {
+    String lost = ranks.restarts() > 0 && goesOn(run) ? outcome.lostWorker() : null;
+    if (lost != null && !group.isQuiet()) {
       return;
     }
     inbox.conclude(run);
     inbox.noteEnd();
-    if (restarts && RankPlace.hasShards(run.files())) {
+    if (lost == null) {
+      end(run, goesOn(run) ? outcome.end() : new ScriptEnd(RunState.CANCELLED, null, null));
+    } else if (RankPlace.hasShards(run.files())) {
       end(run, new ScriptEnd(RunState.FAILED, outcome.end().reason() + MIXED_SHARDS, null));
-    } else if (restarts) {
+    } else {
       // Without any worker, the whole cluster may just be starting.
       int able = ableWorkers.applyAsInt(run);
       RankOptions next = ranks.afterRestart(able == 0 ? ranks.workers() : able);
@@ -196,9 +198,7 @@ public final class RankGroups {
               + " The run resumes with a world size of "
               + next.worldSize()
               + ".");
-      resumes.restart(run, next, clock.instant());
-    } else {
-      end(run, goesOn(run) ? outcome.end() : new ScriptEnd(RunState.CANCELLED, null, null));
+      resumes.restart(run, next, lost, clock.instant());
     }
     group.close();
   }

@@ -43,6 +43,9 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
   /** What the caller wants to run. */
   private record Wanted(ScriptSpec script, int addedArguments, @Nullable Integer fromAttempt) {}
 
+  /** Ranks that have lost a worker after they have run for this time. */
+  private record Loss(String worker, Duration running) {}
+
   /** Queues a script again. */
   void queue(Run run, ResumeRequest request, @Nullable String person, @Nullable String key) {
     resume(run, person, key, now -> withArguments(now, request));
@@ -64,15 +67,15 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
   }
 
   /** Queues a script again whose ranks have lost a worker. Its run does not end in between. */
-  void restart(Run run, RankOptions ranks, Instant now) {
+  void restart(Run run, RankOptions ranks, String lostWorker, Instant now) {
     ScriptSpec script = run.spec().asScript().orElseThrow();
     int added = Objects.requireNonNull(run.script()).addedArguments().size();
     Wanted wanted = new Wanted(script.withJob(run.job().orElseThrow().with(ranks)), added, null);
     Instant started = Objects.requireNonNull(run.lastAttempt().orElseThrow().startedAt());
     ScriptInbox inbox = tracker.inbox(run);
     synchronized (inbox) {
-      Duration running = Duration.between(started, now);
-      tracker.append(event(run, wanted, inbox.reached(run), RunIds.random(), running));
+      Loss loss = new Loss(lostWorker, Duration.between(started, now));
+      tracker.append(event(run, wanted, inbox.reached(run), RunIds.random(), loss));
       inbox.restart();
     }
   }
@@ -128,7 +131,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
         throw refusal(run, "Only " + run.person() + " can resume run %s.");
       } else if (!isRepeated(run, hash)) {
         requireEnded(run);
-        tracker.append(event(run, wanted.apply(run), inbox.reached(run), hash, Duration.ZERO));
+        tracker.append(event(run, wanted.apply(run), inbox.reached(run), hash, null));
         inbox.restart();
       }
     }
@@ -165,7 +168,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
   }
 
   private static ScriptEvent.ScriptResumed event(
-      Run run, Wanted wanted, ScriptInbox.Reached reached, String hash, Duration stillRunning) {
+      Run run, Wanted wanted, ScriptInbox.Reached reached, String hash, @Nullable Loss loss) {
     ScriptView script = Objects.requireNonNull(run.script());
     int last = run.attemptNumber();
     Resumption.Earlier now =
@@ -174,6 +177,7 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
     Resumption.Earlier start = from == null || from == last ? now : script.earlier(from);
     List<String> keys = new ArrayList<>(keys(run));
     keys.add(hash);
+    Duration stillRunning = loss == null ? Duration.ZERO : loss.running();
     var resumption =
         new Resumption(
             last,
@@ -182,7 +186,8 @@ public record ScriptResumes(Journal journal, ScriptTracker tracker, Predicate<St
             start.steps(),
             run.attempts().stream().mapToLong(Attempt::tookMillis).sum() + stillRunning.toMillis(),
             Resumption.kept(script.earlier(), now, from),
-            keys.subList(Math.max(0, keys.size() - MAX_KEYS), keys.size()));
+            keys.subList(Math.max(0, keys.size() - MAX_KEYS), keys.size()),
+            loss == null ? null : loss.worker());
     RunSpec spec = run.spec();
     return new ScriptEvent.ScriptResumed(
         run.id(),

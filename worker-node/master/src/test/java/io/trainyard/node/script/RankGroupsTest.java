@@ -192,6 +192,7 @@ class RankGroupsTest {
 
     assertThat(run().state()).isEqualTo(RunState.QUEUED);
     assertThat(run().ranks()).contains(new RankOptions(1, 1, 1, false));
+    assertThat(Objects.requireNonNull(run().resumed()).lostWorker()).isEqualTo("laptop-worker-1");
     assertThat(run().files()).extracting(ScriptFile::name).containsExactly("last.pt");
     assertThat(journal.appended).noneMatch(ScriptEvent.ScriptEnded.class::isInstance);
   }

@@ -3,6 +3,7 @@ package io.trainyard.node.master.assignment;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptOpened;
 import io.trainyard.contract.script.RankPlace;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.choice.ClusterThreads;
 import io.trainyard.node.config.JoinedWorkers;
@@ -132,11 +133,7 @@ final class QueueAssignment {
    */
   private static Comparator<Heartbeat.OfWorker> workerPreference(
       Run run, Map<String, Integer> busy) {
-    String lastWorker =
-        run.lastAttempt()
-            .filter(last -> FAILED_OUTCOMES.contains(last.outcome()) && last.workers().size() == 1)
-            .map(Attempt::worker)
-            .orElse("");
+    String lastWorker = failedWorker(run).orElse("");
     return Comparator.<Heartbeat.OfWorker, Boolean>comparing(
             w -> w.owner().workerId().equals(lastWorker))
         .thenComparing(w -> runsBeside(w, busy) > 0)
@@ -144,6 +141,14 @@ final class QueueAssignment {
         .thenComparingDouble(w -> (runsBeside(w, busy) + 1.0) / ClusterThreads.limit(w))
         .thenComparing(w -> JoinedWorkers.include(w))
         .thenComparing(w -> w.owner().workerId());
+  }
+
+  private static Optional<String> failedWorker(Run run) {
+    return run.lastAttempt()
+        .filter(last -> FAILED_OUTCOMES.contains(last.outcome()))
+        .flatMap(last -> last.workers().size() == 1
+                ? Optional.of(last.worker())
+                : Optional.ofNullable(run.resumed()).map(Resumption::lostWorker));
   }
 
   private static Map<String, Integer> busySlots(

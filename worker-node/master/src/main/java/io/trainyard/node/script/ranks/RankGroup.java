@@ -45,9 +45,9 @@ public final class RankGroup {
   /**
    * How the attempt has ended.
    *
-   * @param lost whether a worker or the master is to blame, and not the script
+   * @param lostWorker null unless a worker or the master is to blame, and not the script
    */
-  public record Outcome(ScriptEnd end, boolean lost) {}
+  public record Outcome(ScriptEnd end, @Nullable String lostWorker) {}
 
   private static final class Worker {
     final String ticket = UUID.randomUUID().toString();
@@ -205,11 +205,16 @@ public final class RankGroup {
 
   private void fail(int rank, String why, @Nullable Integer exitCode, boolean lost) {
     String reason = "R" + name(rank).substring(1) + ": " + why;
-    failures.add(new Outcome(new ScriptEnd(RunState.FAILED, reason, exitCode), lost));
+    String worker = lost ? placeOf(rank).worker() : null;
+    failures.add(new Outcome(new ScriptEnd(RunState.FAILED, reason, exitCode), worker));
   }
 
   private String name(int rank) {
-    return "rank " + rank + " on " + places.get(rank / ranks.processes()).computer();
+    return "rank " + rank + " on " + placeOf(rank).computer();
+  }
+
+  private RankPlace placeOf(int rank) {
+    return places.get(rank / ranks.processes());
   }
 
   private void noteHubFailure() {
@@ -274,7 +279,7 @@ public final class RankGroup {
         .filter(it -> !ExitReason.isConsequence(String.valueOf(it.end().reason())))
         .findFirst()
         .or(() -> failures.stream().findFirst())
-        .or(() -> Optional.of(new Outcome(new ScriptEnd(RunState.SUCCEEDED, null, 0), false)));
+        .or(() -> Optional.of(new Outcome(new ScriptEnd(RunState.SUCCEEDED, null, 0), null)));
   }
 
   /** Ends the ranks that are still connected. */

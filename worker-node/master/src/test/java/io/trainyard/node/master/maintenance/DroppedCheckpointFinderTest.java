@@ -145,7 +145,7 @@ class DroppedCheckpointFinderTest {
             "s",
             (ScriptRunSpec) scenario.run("s").spec(),
             List.of(first),
-            new Resumption(1, 0, 0, steps, 0, List.of(earlier), List.of()),
+            new Resumption(1, 0, 0, steps, 0, List.of(earlier), List.of(), null),
             List.of()));
 
     apply(RunScenario.file("s", first.name(), "2".repeat(64), 1));

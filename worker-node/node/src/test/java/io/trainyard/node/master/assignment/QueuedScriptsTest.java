@@ -6,8 +6,11 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.run.ScriptRunSpec;
 import io.trainyard.contract.script.RankOptions;
 import io.trainyard.contract.script.RankPlace;
+import io.trainyard.contract.script.Resumption;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.master.ManualTimer;
@@ -113,6 +116,22 @@ class QueuedScriptsTest {
 
     scenario.then(new JournalEvent.CancelRequested("passes", null, null));
     assertThat(plan()).containsExactly("two on lab-worker-1");
+  }
+
+  @Test
+  void restartedRanksPreferASpareWorkerToTheOneThatTheyHaveLost() {
+    List.of("desk", "lab", "spare").forEach(name -> computer(name, 1, 0, "alice"));
+    scenario.ranks("two", "alice", RankOptions.of(2, 0, 1, false));
+    scenario.then(planned().getFirst().event()).claimed("two", workers.getFirst().owner());
+    var steps = new Resumption.Steps(-1, -1);
+    var loss = new Resumption(1, 0, 0, steps, 0, List.of(), List.of(), "lab-worker-1");
+    var spec = (ScriptRunSpec) scenario.run("two").spec();
+
+    scenario.then(new ScriptEvent.ScriptResumed("two", spec, List.of(), loss, List.of()));
+
+    assertThat(planned().getFirst().event().places())
+        .extracting(RankPlace::computer)
+        .containsExactly("desk", "spare");
   }
 
   @Test
