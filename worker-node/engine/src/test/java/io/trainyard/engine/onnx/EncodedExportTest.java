@@ -42,7 +42,7 @@ class EncodedExportTest {
 
   @Test
   void theProgramClassifiesAPhotoThatIsNotSquare() throws Exception {
-    assertExportAnswers(EncodedSample.photo(Encoder.DINOV2_SMALL, folder), "onnxruntime");
+    assertExportAnswers(EncodedSample.photo(Encoder.DINOV2_SMALL, folder));
 
     assertThat(folder.resolve("README.md"))
         .content()
@@ -52,7 +52,7 @@ class EncodedExportTest {
 
   @Test
   void theProgramClassifiesAClip() throws Exception {
-    assertExportAnswers(EncodedSample.clip(Encoder.NONE, folder), "onnxruntime");
+    assertExportAnswers(EncodedSample.clip(Encoder.NONE, folder));
 
     assertThat(folder.resolve("README.md")).content().contains("hears its first 2.0 s");
   }
@@ -62,7 +62,10 @@ class EncodedExportTest {
     List<InputColumn> others =
         List.of(TableSample.category("text_words", "a", "b"), TableSample.number("stars", 3, 1));
 
-    assertExportAnswers(EncodedSample.row(Encoder.MINILM.key(), others), WITH_TOKENIZERS);
+    EncodedSample sample = EncodedSample.row(Encoder.MINILM.key(), others);
+    sample.exportTo(folder, weights);
+
+    assertAnswer(sample, ExampleRuns.javaAlone(folder, WITH_TOKENIZERS));
   }
 
   @Test
@@ -72,7 +75,7 @@ class EncodedExportTest {
             .<InputColumn>mapToObj(i -> TableSample.category("column " + i, "a", "b"))
             .toList();
 
-    assertExportAnswers(EncodedSample.row(Encoder.NONE, others), "onnxruntime");
+    assertExportAnswers(EncodedSample.row(Encoder.NONE, others));
 
     assertThat(Files.readString(folder.resolve("classify.py")))
         .as("emoji stay whole")
@@ -95,7 +98,7 @@ class EncodedExportTest {
     EncodedSample sample =
         new EncodedSample(plain.model().with(test), plain.preparation(), plain.item(), List.of());
 
-    assertExportAnswers(sample, "onnxruntime");
+    assertExportAnswers(sample);
     assertThat(ExampleRuns.java(folder, "onnxruntime", "other", "words")).endsWith(" unfamiliar");
   }
 
@@ -112,7 +115,7 @@ class EncodedExportTest {
 
     ExampleRuns.unpack(download, folder);
     sample.writeTextsIntoPrograms(folder);
-    assertJavaAnswers(sample, "\\.jar$");
+    assertAnswer(sample, ExampleRuns.javaAlone(folder, "\\.jar$"));
     assertThat(TestModels.readWithState(stored).provenance().embedding())
         .isEqualTo(sample.model().provenance().embedding());
   }
@@ -145,13 +148,13 @@ class EncodedExportTest {
     assertThat(download.resolve("README.md")).content().doesNotContain("probab", "classes");
   }
 
-  private void assertExportAnswers(EncodedSample sample, String libraries) throws Exception {
+  private void assertExportAnswers(EncodedSample sample) throws Exception {
     sample.exportTo(folder, weights);
-    assertJavaAnswers(sample, libraries);
+    assertAnswer(
+        sample, ExampleRuns.java(folder, "onnxruntime", sample.arguments().toArray(String[]::new)));
   }
 
-  private void assertJavaAnswers(EncodedSample sample, String libraries) throws Exception {
-    String printed = ExampleRuns.java(folder, libraries, sample.arguments().toArray(String[]::new));
+  private void assertAnswer(EncodedSample sample, String printed) throws Exception {
     ExampleRuns.assertAnswer(printed, sample.probabilities(weights), sample.model());
     assertThat(folder.resolve("README.md"))
         .content()

@@ -4,19 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.engine.encoder.PublishedWeights;
+import io.trainyard.engine.export.SharedJvm;
 import io.trainyard.engine.model.TrainedModel;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -59,20 +57,17 @@ final class ExampleRuns {
   }
 
   static String javaLines(Path folder, String libraries, String... arguments) throws Exception {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dfile.encoding=ISO-8859-1",
-                "-Dstdout.encoding=ISO-8859-1",
-                "-DDJL_CACHE_DIR=" + folder,
-                "-cp",
-                classPath(Pattern.compile(libraries)),
-                "Classify.java"));
+    return String.join("\n", SharedJvm.run(folder, libraries, List.of(arguments)));
+  }
+
+  /** Like {@link #java}, but in a new JVM, as a user starts it. */
+  static String javaAlone(Path folder, String libraries, String... arguments) throws Exception {
+    List<String> command = SharedJvm.java(SharedJvm.classPath(Pattern.compile(libraries)));
+    command.addAll(List.of("-DDJL_CACHE_DIR=" + folder, "Classify.java"));
     command.addAll(List.of(arguments));
-    return new String(run(folder, command), StandardCharsets.ISO_8859_1);
+    return new String(run(folder, command), StandardCharsets.ISO_8859_1)
+        .lines()
+        .reduce("", (a, b) -> b);
   }
 
   /** Runs classify.py and classify.mjs, and returns what each prints. */
@@ -118,13 +113,5 @@ final class ExampleRuns {
     }
     assertThat(process.exitValue()).as(Files.readString(folder.resolve("err.txt"))).isZero();
     return Files.readAllBytes(out);
-  }
-
-  static String classPath(Pattern libraries) {
-    String all =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    return Arrays.stream(all.split(File.pathSeparator, -1))
-        .filter(libraries.asPredicate())
-        .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -23,6 +23,7 @@ import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.Checkpoints;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
+import io.trainyard.engine.export.SharedJvm;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.ParameterHash;
@@ -231,7 +232,7 @@ class NumberModelTest {
         folder.resolve("Classify.java"), readme.split("```java\n|```\n\n## Other", -1)[1]);
     Files.writeString(folder.resolve("new.csv"), "size\n1\n");
 
-    assertPrinted(ExampleRuns.java(folder, "\\.jar$", "model.zip", "new.csv"));
+    assertPrinted(ExampleRuns.java(folder, SharedJvm.THIRD_PARTY, "model.zip", "new.csv"));
     assertThat(readme)
         .contains("predicts a number, Größe 0. `labels.txt` has", "Math.exp(10.0 + 1.0 *")
         .doesNotContain("probab", "get(\"labels\")");

@@ -17,6 +17,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.Embedder;
+import io.trainyard.engine.export.SharedJvm;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -182,7 +183,7 @@ class RecordingModelsTest {
     Files.writeString(
         folder.resolve("Classify.java"), readme.substring(start, readme.indexOf("```", start)));
 
-    assertProgramAnswers(ModelType.LSTM, "\\.jar$", "model.zip", "steps.csv");
+    assertProgramAnswers(ModelType.LSTM, SharedJvm.THIRD_PARTY, "model.zip", "steps.csv");
   }
 
   /** Stored models depend on these numbers. */

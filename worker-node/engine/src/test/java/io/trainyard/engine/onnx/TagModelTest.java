@@ -29,6 +29,7 @@ import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.KnownLeaks;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.export.SharedJvm;
 import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
@@ -202,7 +203,7 @@ class TagModelTest {
         folder.resolve("Classify.java"), readme.split("```java\n|```\n\n## Other", -1)[1]);
     Files.writeString(folder.resolve("new.csv"), "size\n1\n");
 
-    assertPrinted(ExampleRuns.java(folder, "\\.jar$", "model.zip", "new.csv"));
+    assertPrinted(ExampleRuns.java(folder, SharedJvm.THIRD_PARTY, "model.zip", "new.csv"));
   }
 
   /** A console may lack the letters. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ai.onnxruntime.OrtEnvironment;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.engine.encoder.PublishedWeights;
+import io.trainyard.engine.export.SharedJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class TestedVersionsTest {
     assertThat(OrtEnvironment.getEnvironment().getVersion()).isEqualTo(TestedVersions.ONNX_RUNTIME);
     for (String library : List.of(TestedVersions.TOKENIZERS, TestedVersions.DJL_API)) {
       String jar = library.replaceFirst(".*:(.*):(.*)", "$1-$2.jar");
-      assertThat(ExampleRuns.classPath(Pattern.compile("djl"))).contains(jar);
+      assertThat(SharedJvm.classPath(Pattern.compile("djl"))).contains(jar);
     }
   }
 

@@ -12,6 +12,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.calibration.ModelCalibrator;
+import io.trainyard.engine.export.SharedJvm;
 import io.trainyard.engine.model.InvalidModelException;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
@@ -130,7 +131,7 @@ class TreeExportTest {
         folder.resolve("Classify.java"), readme.substring(start, readme.indexOf("```", start)));
     Files.writeString(folder.resolve("new.csv"), "shop,length\nd,3\n");
 
-    String printed = ExampleRuns.java(folder, "^(?!.*trainyard)", "model.zip", "new.csv");
+    String printed = ExampleRuns.java(folder, SharedJvm.THIRD_PARTY, "model.zip", "new.csv");
 
     ExampleRuns.assertAnswer(printed, model.predict(List.of(row("d", 3)))[0], model);
   }
