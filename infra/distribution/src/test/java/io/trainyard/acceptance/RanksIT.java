@@ -71,13 +71,12 @@ class RanksIT {
   @Test
   void aScriptThatNamesNcclGetsTheWeightsOfGloo() throws IOException {
     ShellCommand.Result ours = queue("--workers 4", "ranks.py", "nccl");
-    String torchrun =
-        " -m torch.distributed.run --standalone --local-addr 127.0.0.1 --nproc-per-node 4 ranks.py gloo";
+    Path launcher = Path.of("src/test/resources/scripts/forked_ranks.py").toAbsolutePath();
     ShellCommand.Result theirs =
         ShellCommand.run(
             folder,
             Map.of("GLOO_SOCKET_IFNAME", "lo"),
-            List.of((python + torchrun).split(" ", -1)));
+            List.of(python.toString(), launcher.toString(), "4", "ranks.py", "gloo"));
 
     assertThat(ours.exitCode()).as(ours.err()).isZero();
     assertThat(theirs.exitCode()).as(theirs.err()).isZero();
