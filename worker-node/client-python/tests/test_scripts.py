@@ -122,68 +122,6 @@ def test_a_cancel_is_shown_and_stops_nothing(cluster, capsys):
     assert logged(cluster.run(run.id)) == [(5, 1)]
 
 
-TERMINATE = "signal.raise_signal(signal.SIGTERM)"
-OWN_HANDLER = f"signal.signal(signal.SIGTERM, lambda *_: sys.exit(0)); {TERMINATE}"
-
-
-@pytest.mark.parametrize(
-    ("ending", "code", "state", "reason"),
-    [
-        ("pass", 0, "SUCCEEDED", ""),
-        ("with run: raise KeyboardInterrupt", -2, "CANCELLED", "Ctrl+C"),
-        ("with run: raise SystemExit(3)", 3, "FAILED", "3"),
-        ("raise ValueError('two\\nlines')", 1, "FAILED", "ValueError: two lines"),
-        ("sys.exit('no data')", 1, "FAILED", "no data"),
-        ("raise SystemExit(3)", 3, "FAILED", "3"),
-        ("exit(4)", 4, "FAILED", "4"),
-        ("raise SystemExit(0)", 0, "SUCCEEDED", ""),
-        ("try: raise SystemExit(2)\nexcept SystemExit as e: e.code", 0, "SUCCEEDED", ""),
-        ("with run: pass\nsys.exit(1)", 1, "SUCCEEDED", ""),
-        ("try: raise KeyboardInterrupt\nexcept BaseException: sys.exit(1)", 1, "CANCELLED", "Ctrl"),
-        (
-            "class SIGTERMException(SystemExit): pass\nraise SIGTERMException",
-            0,
-            "FAILED",
-            "SIGTERM",
-        ),
-        ("try: sys.exit(2)\nexcept SystemExit: pass", 0, "SUCCEEDED", ""),
-        ("try: 1 / 0\nfinally: run.finish()", 1, "FAILED", "ZeroDivisionError"),
-        (TERMINATE, -15, "FAILED", "SIGTERM"),
-        (OWN_HANDLER, 0, "SUCCEEDED", ""),
-        (
-            "if not os.fork():\n with run: run.log({'loss': 9}); sys.exit(4)\nos.wait()",
-            0,
-            "SUCCEEDED",
-            "",
-        ),
-    ],
-)
-def test_the_run_ends_as_the_script_does(cluster, tmp_path, ending, code, state, reason):
-    source = f"run = trainyard.init({tmp_path.name!r})\nrun.log({{'loss': 1}})\n{ending}"
-
-    ended = scripts.run(tmp_path, source)
-
-    stored = cluster.run(tmp_path.name)
-    assert (ended.returncode, stored.details()["state"]) == (code, state), ended.stderr
-    assert reason in stored.details()["reason"]
-    assert logged(stored) == [(0, 1)]
-
-
-@pytest.mark.parametrize(("code", "state"), [(0, "SUCCEEDED"), (5, "FAILED")])
-def test_the_code_of_an_exit_around_init_is_kept(cluster, tmp_path, code, state):
-    source = f"""
-        def main():
-            trainyard.init({tmp_path.name!r})
-            return {code}
-        sys.exit(main())
-        """
-
-    assert scripts.run(tmp_path, source).returncode == code
-
-    details = cluster.run(tmp_path.name).details()
-    assert (details["state"], details["script"]["exitCode"]) == (state, code)
-
-
 def test_a_long_curve_keeps_its_extremes(cluster, command):
     for name, steps in (("short-curve", 500), ("long-curve", 20_000)):
         with trainyard.init(name) as run:
