@@ -56,12 +56,17 @@ def test_tensors_watch_and_the_workers_of_a_data_loader(cluster, tmp_path):
     assert list(cluster.run("tensors").network().statistics.iteration) == [1, 2]
 
 
-def test_torchrun_makes_one_run_and_rank_0_never_waits_for_the_others(cluster, tmp_path):
+def test_two_ranks_make_one_run_and_rank_0_never_waits_for_the_others(cluster, tmp_path):
     source = """
         import torch
         from torch.distributed import fsdp, tensor
 
-        torch.distributed.init_process_group("gloo")
+        # The ranks share the imports, which torchrun would repeat for itself and for each of them.
+        import torch._dynamo
+        child = os.fork()
+        os.environ["RANK"] = os.environ["LOCAL_RANK"] = "0" if child else "1"
+        store = f"file://{os.path.abspath('store')}"
+        torch.distributed.init_process_group("gloo", store, world_size=2, rank=0 if child else 1)
         mesh = tensor.init_device_mesh("cpu", (2,))
         model = torch.nn.Sequential(torch.nn.Linear(8, 16), torch.nn.ReLU(), torch.nn.Linear(16, 2))
         optimizer = torch.optim.SGD(fsdp.fully_shard(model, mesh=mesh).parameters(), 0.1)
@@ -78,12 +83,13 @@ def test_torchrun_makes_one_run_and_rank_0_never_waits_for_the_others(cluster, t
             run.save(__file__)
         torch.distributed.barrier()
         torch.distributed.destroy_process_group()
+        assert not child or os.waitpid(child, 0)[1] == 0
         """
-    torchrun = [PYTHON, "-m", "torch.distributed.run", "--nproc-per-node=2"]
-    loopback = ["--rdzv-backend=c10d", "--rdzv-endpoint=127.0.0.1:0", "--local-addr=127.0.0.1"]
     interface = "lo0" if sys.platform == "darwin" else "lo"
 
-    ended = scripts.run(tmp_path, source, torchrun + loopback, GLOO_SOCKET_IFNAME=interface)
+    ended = scripts.run(
+        tmp_path, source, [PYTHON], GLOO_SOCKET_IFNAME=interface, OMP_NUM_THREADS="1"
+    )
 
     assert ended.returncode == 0, ended.stderr
     assert list(cluster.runs(q="two-ranks").state) == ["SUCCEEDED"]
