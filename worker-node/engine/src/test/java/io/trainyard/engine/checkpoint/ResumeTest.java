@@ -35,6 +35,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class ResumeTest {
   private static final int PER_EPOCH = 8;
+  private static final SyntheticDigitChunks TRAINING = new SyntheticDigitChunks(250, 1);
+
+  /** More than one batch of an evaluation, so that a test can stop between two. */
+  private static final SyntheticDigitChunks HELD_OUT = new SyntheticDigitChunks(300, 2);
 
   /** Several tests compare their result with the same uninterrupted training. */
   private static final Map<Variant, Uninterrupted> UNINTERRUPTED = new HashMap<>();
@@ -66,7 +70,8 @@ class ResumeTest {
   @ParameterizedTest
   @EnumSource(ModelType.class)
   void resumesANetworkOfTheDefaultSize(ModelType model) throws IOException {
-    TrainingJob job = job(model, false, Hyperparameters.of(2, 32, 0.001, 5));
+    TrainingJob job =
+        job(model, false, Hyperparameters.of(2, 32, 0.001, 5), new SyntheticDigitChunks(40, 2));
 
     assertSame(job, uninterrupted(job), before(5), before(PER_EPOCH + 1), before(PER_EPOCH + 3));
   }
@@ -287,16 +292,18 @@ class ResumeTest {
   }
 
   private TrainingJob job(ModelType model, boolean streamed) {
-    return job(model, streamed, new Hyperparameters(3, 32, 0.001, 5, smallLayers(model)));
+    return job(model, streamed, new Hyperparameters(3, 32, 0.001, 5, smallLayers(model)), HELD_OUT);
   }
 
-  private TrainingJob job(ModelType model, boolean streamed, Hyperparameters hyperparameters) {
-    SyntheticDigitChunks training = new SyntheticDigitChunks(250, 1);
-    SyntheticDigitChunks held = new SyntheticDigitChunks(300, 2);
+  private TrainingJob job(
+      ModelType model,
+      boolean streamed,
+      Hyperparameters hyperparameters,
+      SyntheticDigitChunks held) {
     return TrainingJob.of(
         NetworkLayout.of(model, ItemShape.of(28, 28), 10, hyperparameters),
         hyperparameters,
-        streamed ? training.streamed(fetcher) : training.inMemory(),
+        streamed ? TRAINING.streamed(fetcher) : TRAINING.inMemory(),
         streamed ? held.streamed(fetcher) : held.inMemory(),
         streamed ? held.streamed(fetcher) : held.inMemory());
   }
