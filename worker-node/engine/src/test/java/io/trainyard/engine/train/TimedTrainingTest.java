@@ -24,6 +24,7 @@ class TimedTrainingTest {
   private static final int ITERATIONS_PER_EPOCH = 40;
   private static final Hyperparameters SETTINGS =
       Hyperparameters.of(4, 25, RATE, 5)
+          .with(HyperparameterCatalog.UNITS, List.of(8))
           .with(HyperparameterCatalog.SCHEDULE, "linear")
           .with(HyperparameterCatalog.WARMUP_EPOCHS, 0.4);
 
