@@ -27,7 +27,7 @@ class SyntheticDigitsIT {
     EvaluationResult score =
         train(
             model,
-            new SyntheticDigits(12_000, 1),
+            new SyntheticDigits(6_000, 1),
             new SyntheticDigits(2_000, 2),
             Hyperparameters.of(3, 64, 0.002, 42));
 
