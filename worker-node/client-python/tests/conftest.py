@@ -9,10 +9,27 @@ from samples import houses
 import trainyard
 
 PROGRAM = Path(__file__).parents[3] / "infra/distribution/target/trainyard/bin/trainyard"
+# Files with long stretches without a training. The first two begin with work for the worker.
+LATE = [
+    "test_script_search",
+    "test_connection",
+    "test_follow",
+    "test_spool",
+    "test_version",
+    "test_scripts",
+    "test_script_endings",
+    "test_torch_scripts",
+    "test_many_scripts",
+]
 
 
 def pytest_addoption(parser):
     parser.addoption("--running", action="store_true", help="use the cluster of TRAINYARD_HOME")
+
+
+def pytest_collection_modifyitems(items):
+    """Keeps the trainings together: an idle worker ends after a minute, and is slow to start."""
+    items.sort(key=lambda item: LATE.index(item.path.stem) if item.path.stem in LATE else -1)
 
 
 @pytest.fixture(scope="session")
