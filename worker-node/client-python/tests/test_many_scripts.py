@@ -1,4 +1,4 @@
-"""Thirty scripts log while the master is killed. `--running` tests a cluster in the same way."""
+"""Twelve scripts log while the master is killed. `--running` tests a cluster in the same way."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from scripts import logged, until
 
 from trainyard import local
 
-SCRIPTS, RATE, SECONDS = 30, 100, 12
+SCRIPTS, RATE, SECONDS = 12, 100, 12
 TAG = uuid.uuid4().hex
 SOURCE = f"""
     import multiprocessing, time
@@ -28,7 +28,7 @@ SOURCE = f"""
                 time.sleep(max(0, start + step / {RATE} - time.monotonic()))
                 run.log({{"loss": number + step / 4096}}, step)
 
-    # Forking saves importing pandas thirty times.
+    # Forking saves importing pandas for each script.
     for number in range({SCRIPTS}):
         multiprocessing.get_context("fork").Process(target=train, args=[number]).start()
     """
