@@ -4,6 +4,9 @@ import sys
 from pathlib import Path
 
 import pytest
+import torch
+
+import benchmark
 
 PROGRAM = [sys.executable, str(Path(__file__).parent.parent / "benchmark.py")]
 TIMEOUT_SECONDS = 120
@@ -26,12 +29,21 @@ def test_prints_the_fields_that_the_bench_reads(stripes: Path) -> None:
     }
 
 
-def test_prints_the_fastest_number_of_threads(stripes: Path) -> None:
+def test_prints_the_fastest_number_of_threads(
+    stripes: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
     arguments = ["threads", "--among=1,2", str(stripes), "mlp", "--units", "16"]
+    monkeypatch.setattr(sys, "argv", ["benchmark.py", *arguments])
+    # The tuning and the number of threads would stay for the other tests.
+    monkeypatch.setattr("process.tune", lambda: None)
+    threads = torch.get_num_threads()
 
-    output = subprocess.check_output([*PROGRAM, *arguments], timeout=TIMEOUT_SECONDS)
+    try:
+        benchmark.main()
+    finally:
+        torch.set_num_threads(threads)
 
-    assert json.loads(output) in ({"threads": 1}, {"threads": 2})
+    assert json.loads(capsys.readouterr().out) in ({"threads": 1}, {"threads": 2})
 
 
 def test_ends_when_its_input_is_closed(stripes: Path) -> None:
