@@ -128,7 +128,7 @@ def test_a_folder_of_pictures(cluster, tmp_path):
             pixels = random.integers(brightness, brightness + 100, (12, 12), dtype=np.uint8)
             Image.fromarray(pixels).save(tmp_path / "shades" / name / f"{number}.png")
 
-    model = cluster.train(tmp_path / "shades", model="cnn", units=[32], epochs=40)
+    model = cluster.train(tmp_path / "shades", model="cnn", units=[32], epochs=40, folds=1)
     answers = model.predict(tmp_path / "shades")
 
     assert list(answers.columns[:3]) == ["file", "prediction", "probability"]

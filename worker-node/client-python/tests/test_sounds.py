@@ -16,7 +16,7 @@ def test_each_window_of_a_sound_gets_a_row(cluster, tmp_path):
     for i in range(20):
         write(tmp_path / "tones" / "low" / f"{i}.wav", 0.1 + i / 1000)
         write(tmp_path / "tones" / "high" / f"{i}.wav", 1.5 + i / 100)
-    model = cluster.train(tmp_path / "tones", encoder="none")
+    model = cluster.train(tmp_path / "tones", encoder="none", folds=1)
 
     answers = model.predict([write(tmp_path / "a.wav", 0.11, 1.6), write(tmp_path / "b.wav", 1.6)])
 
