@@ -29,6 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class ResumeWithSettingsTest {
   private static final int PER_EPOCH = 8;
+  private static final SyntheticDigitChunks TRAINING = new SyntheticDigitChunks(250, 1);
+  private static final SyntheticDigitChunks VALIDATION = new SyntheticDigitChunks(15, 2);
+  private static final SyntheticDigitChunks TEST = new SyntheticDigitChunks(300, 3);
   private static final Map<String, Object> AUGMENTATION =
       Map.of("shift", 0.1, "rotation", 10, "zoom", 0.1, "mirror", true, "brightness", 0.2);
 
@@ -72,13 +75,13 @@ class ResumeWithSettingsTest {
 
   @Test
   void stopDuringTheTestOfTheBestNetworkSavesTheLastOne() throws IOException {
-    TrainingJob job =
-        job(ModelType.MLP, new Hyperparameters(30, 32, 0.001, 5, Map.of("keep", "best")));
+    Map<String, Object> settings = Map.of("keep", "best", "units", List.of(128));
+    TrainingJob job = job(ModelType.MLP, new Hyperparameters(20, 32, 0.005, 5, settings));
     RecordedRun run = new RecordedRun();
     TrainingOutcome.Finished expected = run.runToEnd(job, SteeringSource.none());
     assertThat(expected.best().orElseThrow().epoch())
         .as("the data must make this test useful")
-        .isLessThan(30);
+        .isLessThan(job.hyperparameters().epochs());
 
     TrainingOutcome.Stopped stopped =
         (TrainingOutcome.Stopped)
@@ -160,12 +163,11 @@ class ResumeWithSettingsTest {
   }
 
   private static TrainingJob job(ModelType model, Hyperparameters hyperparameters) {
-    SyntheticDigitChunks training = new SyntheticDigitChunks(250, 1);
     return TrainingJob.of(
         NetworkLayout.of(model, ItemShape.of(28, 28), 10, hyperparameters),
         hyperparameters,
-        training.inMemory(),
-        new SyntheticDigitChunks(15, 2).inMemory(),
-        new SyntheticDigitChunks(300, 3).inMemory());
+        TRAINING.inMemory(),
+        VALIDATION.inMemory(),
+        TEST.inMemory());
   }
 }
