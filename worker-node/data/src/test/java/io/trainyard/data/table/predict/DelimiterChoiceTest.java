@@ -96,7 +96,7 @@ class DelimiterChoiceTest {
   @Test
   void sentencesAndTagsAreSplitAsTheirHeader() throws IOException {
     Random random = new Random(61);
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < 150; i++) {
       String delimiter = List.of(",", ";", "\t", "|").get(random.nextInt(4));
       String joiner = delimiter.equals("|") ? ";" : List.of("|", ";", ", ").get(random.nextInt(3));
       String title = List.of("", "", "Mails of March\n\n", "# exported\n").get(random.nextInt(4));

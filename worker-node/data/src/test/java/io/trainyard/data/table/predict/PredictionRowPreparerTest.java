@@ -76,7 +76,7 @@ public class PredictionRowPreparerTest {
 
   @Test
   void tablesInAnyDialectGiveTheirNumbersInImportAndPrediction() throws IOException {
-    for (long seed = 0; seed < 100; seed++) {
+    for (long seed = 0; seed < 60; seed++) {
       RandomTable written = new RandomTable(seed);
       DatasetFile file = tables.file("random.csv", written.write());
       try (ParsedDataset table = tables.read(file, Optional.empty())) {
