@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from .. import local
-from ..cluster import destination
+from ..destination import destination
 from . import endings, origin, relay, values
 from .delivery import Delivery
 from .messages import Messages
