@@ -37,10 +37,14 @@ public final class TestCluster implements AutoCloseable {
   /** The threads of the nodes, unless a test sets others. */
   public static final int THREADS = Integer.getInteger("test.threads", 2);
 
+  /** The position of the classes that use {@link #sharedWithPeople}, whose idle worker ends. */
+  static final int WITH_PEOPLE = ClusterOrder.LAST - 1;
+
   private static final Path ROOT = Path.of("").toAbsolutePath();
 
   private static @Nullable TestCluster running;
   private static @Nullable TestCluster shared;
+  private static @Nullable TestCluster sharedWithPeople;
   private static @Nullable TestCluster sharedCluster;
   private static @Nullable TestCluster sharedFull;
 
@@ -75,6 +79,17 @@ public final class TestCluster implements AutoCloseable {
     return shared();
   }
 
+  /**
+   * A second embedded mode for tests that invite people, since people change what the host sees.
+   * Each test invites its people under names of its own.
+   */
+  static synchronized TestCluster sharedWithPeople() {
+    if (sharedWithPeople == null || !sharedWithPeople.isOpen()) {
+      sharedWithPeople = embedded(Map.of());
+    }
+    return sharedWithPeople;
+  }
+
   /** Starts the embedded mode in a new home, with additional environment variables. */
   public static TestCluster embedded(Map<String, String> settings) {
     return embedded(Path.of(System.getProperty("java.io.tmpdir")), settings);
@@ -82,12 +97,18 @@ public final class TestCluster implements AutoCloseable {
 
   /** Starts the embedded mode with a home in the given folder. */
   public static TestCluster embedded(Path folder, Map<String, String> settings) {
+    TestCluster embedded = unstartedEmbedded(folder, settings);
+    embedded.succeed("--cluster", "embedded", "up", "--detach");
+    return embedded;
+  }
+
+  /** A new home in the given folder, for a test that starts the embedded mode itself. */
+  public static TestCluster unstartedEmbedded(Path folder, Map<String, String> settings) {
     Map<String, String> all = new HashMap<>(settings);
     // The default ports stay free for a cluster.
     all.put("TRAINYARD_PORTS", "any");
     TestCluster embedded = new TestCluster(newHome(folder), all);
     Runtime.getRuntime().addShutdownHook(new Thread(embedded::close, "stop the embedded mode"));
-    embedded.succeed("--cluster", "embedded", "up", "--detach");
     return embedded;
   }
 
