@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,13 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** People use the embedded mode of a host through its gateway, each from a home of their own. */
 @Tag("long")
+@ClassPosition(TestCluster.WITH_PEOPLE)
 @SuppressWarnings("NullAway.Init")
 class InvitationIT {
   @TempDir static Path folder;
   private static TestCluster host;
   private static String table;
-  private static Guest alice;
-  private static Guest bob;
+  private static Guest anna;
+  private static Guest ben;
 
   private record Guest(Path home, JsonNode invitation) {
     static Guest invited(String name) {
@@ -69,48 +69,47 @@ class InvitationIT {
 
   @BeforeAll
   static void invite() throws IOException {
-    host = TestCluster.embedded(Map.of());
+    host = TestCluster.sharedWithPeople();
     table = TinyDataset.TABLE.content().write(folder).toString();
-    alice = Guest.invited("alice");
-    bob = Guest.invited("bob");
-  }
-
-  @AfterAll
-  static void stop() {
-    host.close();
+    anna = Guest.invited("anna");
+    ben = Guest.invited("ben");
   }
 
   @Test
   void twoPeopleUseTheSameNamesAndCannotDeleteEachOthersWork() throws IOException {
-    String hers = alice.train(table);
-    String his = bob.train(table);
+    String hers = anna.train(table);
+    assertThat(ben.run("show", "last").err()).contains("you have none");
+    String his = ben.train(table);
 
     for (String reference : List.of("last", "first")) {
-      assertThat(alice.show(reference).path("runId").asText()).isEqualTo(hers);
-      assertThat(bob.show(reference).path("runId").asText()).isEqualTo(his);
+      assertThat(anna.show(reference).path("runId").asText()).isEqualTo(hers);
+      assertThat(ben.show(reference).path("runId").asText()).isEqualTo(his);
     }
-    assertThat(alice.show("last").path("dataset").asText()).isEqualTo("alice:fruits");
-    assertThat(host.trainyard("show", "last").err()).contains("you have none");
-    assertThat(alice.succeed("model", "label", "last", "hers").out()).contains(hers);
-    assertThat(alice.succeed("model", "list", "--mine").out()).contains(hers).doesNotContain(his);
-    assertThat(bob.run("rm", hers).err()).contains("belongs to alice");
-    assertThat(bob.run("model", "rm", hers).err()).contains("belongs to alice");
-    assertThat(host.succeed("history").out()).contains("bob");
+    assertThat(anna.show("last").path("dataset").asText()).isEqualTo("anna:fruits");
+    ShellCommand.Result ofHost = host.trainyard("show", "last", "--json");
+    assertThat(ofHost.out() + ofHost.err())
+        .containsAnyOf("you have none", "runId")
+        .doesNotContain(hers, his);
+    assertThat(anna.succeed("model", "label", "last", "hers").out()).contains(hers);
+    assertThat(anna.succeed("model", "list", "--mine").out()).contains(hers).doesNotContain(his);
+    assertThat(ben.run("rm", hers).err()).contains("belongs to anna");
+    assertThat(ben.run("model", "rm", hers).err()).contains("belongs to anna");
+    assertThat(host.succeed("history").out()).contains("ben");
 
     Path changed = Files.createDirectory(folder.resolve("changed")).resolve("fruits.csv");
-    for (String name : List.of("bob:fruits-2", "bob:fruits-3")) {
+    for (String name : List.of("ben:fruits-2", "ben:fruits-3")) {
       Files.writeString(
           changed, Files.readString(Path.of(table)) + "red," + name.charAt(11) + ",apple\n");
-      assertThat(bob.show(bob.train(changed.toString())).path("dataset").asText()).isEqualTo(name);
+      assertThat(ben.show(ben.train(changed.toString())).path("dataset").asText()).isEqualTo(name);
     }
   }
 
   @Test
   void curlWorksWithThePrintedLine() {
     ShellCommand.Result me =
-        ShellCommand.run(folder, Map.of("no_proxy", "*"), List.of("sh", "-c", alice.line("curl")));
+        ShellCommand.run(folder, Map.of("no_proxy", "*"), List.of("sh", "-c", anna.line("curl")));
 
-    assertThat(me.json().path("name").asText()).as(me.err()).isEqualTo("alice");
+    assertThat(me.json().path("name").asText()).as(me.err()).isEqualTo("anna");
   }
 
   @Test
@@ -131,28 +130,28 @@ class InvitationIT {
         print(*stored.download(folder="kept"))
         """
             .formatted(
-                alice.line("python"), withOtherFingerprint(alice.line("join")), alice.line("join"));
+                anna.line("python"), withOtherFingerprint(anna.line("join")), anna.line("join"));
     String python = RealWeights.python("client-python", "worker-node/client-python");
     String sources = Path.of("../../worker-node/client-python/src").toAbsolutePath().toString();
 
     ShellCommand.Result result =
         ShellCommand.run(
             folder,
-            Map.of("TRAINYARD_HOME", bob.home().toString(), "PYTHONPATH", sources),
+            Map.of("TRAINYARD_HOME", ben.home().toString(), "PYTHONPATH", sources),
             List.of(python, "-c", program));
 
     assertThat(result.out())
         .as(result.err())
-        .contains("alice bob", "another certificate")
-        .contains("None alice [['loss', 7, 0.25]]", "kept/__init__.py");
+        .contains("anna ben", "another certificate")
+        .contains("None anna [['loss', 7, 0.25]]", "kept/__init__.py");
   }
 
   @Test
   void aRemovalEndsTheCommandThatFollowsARun() throws IOException {
-    Guest carol = Guest.invited("carol");
-    assertThat(carol.succeed("status").out()).contains("You are carol, a member");
-    assertThat(carol.run("worker", "add").err()).contains("works only where the cluster runs");
-    carol.succeed(
+    Guest clara = Guest.invited("clara");
+    assertThat(clara.succeed("status").out()).contains("You are clara, a member");
+    assertThat(clara.run("worker", "add").err()).contains("works only where the cluster runs");
+    clara.succeed(
         "train",
         "mlp",
         table,
@@ -163,10 +162,10 @@ class InvitationIT {
         "--patience",
         "0",
         "--detach");
-    String run = carol.succeed("pause", "last", "--json").json().findValue("runId").asText();
+    String run = clara.succeed("pause", "last", "--json").json().findValue("runId").asText();
     CompletableFuture<ShellCommand.Result> following =
         CompletableFuture.supplyAsync(
-            () -> carol.run("logs", run, "--follow"), DaemonThreads.perTask("test"));
+            () -> clara.run("logs", run, "--follow"), DaemonThreads.perTask("test"));
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() ->
@@ -175,17 +174,17 @@ class InvitationIT {
                 .lines()
                 .anyMatch(line -> line.matches("trainyard_http_streams\\S* [1-9].*")));
 
-    host.succeed("people", "remove", "carol");
+    host.succeed("people", "remove", "clara");
 
     assertThat(following.join().err()).contains("revoked");
-    assertThat(alice.succeed("people").out()).contains("alice (you)").doesNotContain("carol");
-    Path file = carol.home().resolve("remote.json");
+    assertThat(anna.succeed("people").out()).contains("anna (you)").doesNotContain("clara");
+    Path file = clara.home().resolve("remote.json");
     String fingerprint =
         ShellCommand.parseJson(Files.readString(file)).path("fingerprint").asText();
     Files.writeString(
         file, Files.readString(file).replace(fingerprint, withOtherFingerprint(fingerprint)));
-    assertThat(carol.run("runs").err()).contains("another certificate");
-    carol.succeed("leave");
+    assertThat(clara.run("runs").err()).contains("another certificate");
+    clara.succeed("leave");
     assertThat(file).doesNotExist();
   }
 

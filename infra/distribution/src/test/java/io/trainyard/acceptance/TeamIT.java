@@ -36,17 +36,14 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Several people on one master. The embedded mode is its own, since people change what the host
- * sees.
- */
+/** Several people on one master. */
 @Tag("long")
+@ClassPosition(TestCluster.WITH_PEOPLE)
 class TeamIT {
   /**
    * What the roles may do, written down apart from {@link Route}. A new route must be added here,
@@ -71,14 +68,9 @@ class TeamIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = TestCluster.embedded(Map.of());
+    cluster = TestCluster.sharedWithPeople();
     host = TeamMember.host(cluster);
     fruits = TinyDataset.TABLE.content().write(folder);
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   @Test
@@ -129,19 +121,18 @@ class TeamIT {
     return rank.orElse(0);
   }
 
+  /** Makes only the thing that the route uses up. */
   private static TeamMember.Things fresh(TeamMember owner, Route route, int rank) {
     String title = route + "-" + rank;
-    if (route == Route.DATASET_REMOVE) {
-      return new TeamMember.Things(owner.add(title, fruits).name(), "", "", "");
-    }
-    TeamMember.Things things = owner.create(title, fruits);
-    if (!route.name().startsWith("UPLOAD")) {
-      owner.client().datasets().discard(things.upload());
-    }
-    // Identical models of one person are deleted together.
-    return route == Route.MODEL_REMOVE
-        ? new TeamMember.Things("", seeded(owner, title, rank), "", "")
-        : things;
+    String dataset = owner.add(title, fruits).name();
+    return switch (route) {
+      case DATASET_REMOVE -> new TeamMember.Things(dataset, "", "", "");
+      case RUN_REMOVE -> new TeamMember.Things("", owner.train(title, title).runId(), "", "");
+      // Identical models of one person are deleted together.
+      case MODEL_REMOVE -> new TeamMember.Things("", seeded(owner, title, rank), "", "");
+      case SEARCH_REMOVE -> new TeamMember.Things("", "", owner.endedSearch(title), "");
+      default -> new TeamMember.Things("", "", "", owner.stage(title, fruits));
+    };
   }
 
   private static String seeded(TeamMember owner, String dataset, long seed) {

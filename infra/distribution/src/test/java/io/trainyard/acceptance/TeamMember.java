@@ -74,7 +74,11 @@ record TeamMember(TestCluster cluster, String name, String token, TrainyardClien
   /** Stores a dataset, a run with a model, an ended search and an upload, all with this name. */
   Things create(String title, Path file) {
     String dataset = add(title, file).id();
-    String run = train(title, title).runId();
+    return new Things(dataset, train(title, title).runId(), endedSearch(title), stage(title, file));
+  }
+
+  /** Starts and cancels a search with the name of its dataset, and returns its id. */
+  String endedSearch(String title) {
     String search =
         client
             .searches()
@@ -90,11 +94,12 @@ record TeamMember(TestCluster cluster, String name, String token, TrainyardClien
             .searchId();
     client.searches().cancel(search);
     await().until(() -> client.searches().find(search).endedAt() != null);
-    return new Things(
-        dataset,
-        run,
-        search,
-        client.datasets().stage(table(title, file), TransferProgress.NONE).id());
+    return search;
+  }
+
+  /** Uploads a table without publishing it, and returns the id of the upload. */
+  String stage(String dataset, Path file) {
+    return client.datasets().stage(table(dataset, file), TransferProgress.NONE).id();
   }
 
   HttpRequest.Builder request(String method, String path) {
