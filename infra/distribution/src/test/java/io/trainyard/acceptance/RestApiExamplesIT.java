@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -49,14 +48,13 @@ class RestApiExamplesIT {
             .replace("http://127.0.0.1:5000", cluster.master().toString())
             .replace("$HOME/.trainyard", cluster.home().toString());
     ShellCommand.Result result = cluster.shell("set -e\n" + adapted);
+    cancelActiveRuns(cluster);
     assertThat(result.exitCode()).as("%s%s", result.out(), result.err()).isZero();
     assertThat(result.out()).isNotBlank();
   }
 
-  /** The examples do not wait for the runs that they start. */
-  @AfterAll
-  static void cancelActiveRuns() {
-    TestCluster cluster = TestCluster.shared();
+  /** An example waits for the runs that later ones need. The others would only delay those. */
+  private static void cancelActiveRuns(TestCluster cluster) {
     activeRuns(cluster).forEach(cluster::cancel);
     await().until(() -> activeRuns(cluster).isEmpty());
   }
