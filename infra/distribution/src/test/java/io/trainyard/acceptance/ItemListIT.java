@@ -116,7 +116,8 @@ class ItemListIT {
                 "%d.5,%d\n".formatted(i * 37 % 100, 1000 * (i * 37 % 100) + random.nextInt(9000)))
             .collect(Collectors.joining("", "size,price\n", ""));
     Path table = Files.writeString(folder.resolve("listed-prices.csv"), rows);
-    CLUSTER.succeed("train", table.toString(), "--label", "price", "--name", "priced", "--yes");
+    CLUSTER.succeed(
+        "train", table.toString(), "--label", "price", "--name", "priced", "--epochs", "3", "--yes");
 
     ItemList page =
         CLIENT
