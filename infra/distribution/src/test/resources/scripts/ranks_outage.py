@@ -21,4 +21,4 @@ for step in range(10**6):
     if step == 0 or gap > 10:
         print("summing after a gap" if step else "summing")
     # This leaves the processors to the test.
-    time.sleep(0.2)
+    time.sleep(1)

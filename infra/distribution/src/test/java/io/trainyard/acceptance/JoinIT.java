@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class JoinIT {
   private static final Duration MINUTES = Duration.ofMinutes(3);
+  private static final Duration POLL = Duration.ofSeconds(2);
+
+  /** On busy cores, several threads of PyTorch spin while they wait for each other. */
+  private static final String TWO_RANKS = "run --queue --workers 2 --env OMP_NUM_THREADS=1 ";
+
   private static final String JOINED = "laptop-worker-1";
 
   @TempDir Path first;
@@ -32,8 +38,8 @@ class JoinIT {
     try (TestNetwork network = new TestNetwork()) {
       Path python = Path.of(RealWeights.python("pytorch-benchmark", "infra/benchmarks"));
       Map<String, String> path = Map.of("PATH", python.getParent() + ":" + System.getenv("PATH"));
-      Computer sharing = network.add(1, first).with(path);
-      Computer joining = network.add(2, second).with(path);
+      Computer sharing = network.add(1, first, path);
+      Computer joining = network.add(2, second, path);
       try {
         String join = share(sharing);
         assertThat(join).startsWith("join 10.77.0.1:7443 ");
@@ -42,7 +48,7 @@ class JoinIT {
         assertThat(succeed(joining, (join + " --name laptop --workers 1").split(" ", -1)).out())
             .contains("has joined as laptop");
         awaitState(JOINED, "UP", sharing);
-        assertThat(computersOf(sharing)).hasSize(2).contains("laptop");
+        soon(() -> assertThat(computersOf(sharing)).hasSize(2).contains("laptop"));
 
         // Both workers train this run, which a command on the joined computer submits.
         succeed(joining, "dataset", "mnist", "--synthetic");
@@ -61,7 +67,12 @@ class JoinIT {
 
         String ranks = startsRanksOnBoth(joining, sharing);
         joining.unplug();
-        awaitState(JOINED, "LOST", sharing);
+        // A worker is lost after 7 s, but the gateway closes its connections only after 15 s.
+        await()
+            .atMost(MINUTES)
+            .pollInterval(POLL)
+            .during(Duration.ofSeconds(12))
+            .until(() -> stateOf(JOINED, sharing).equals("LOST"));
         awaitEvent("laptop has been cut off since ", sharing);
         joining.plugIn();
         awaitState(JOINED, "UP", sharing);
@@ -72,7 +83,8 @@ class JoinIT {
         succeed(joining, "scripts", "deny");
         awaitLine(ranks, "resumed with 1: rank0.txt rank1.txt", sharing);
         succeed(joining, "leave");
-        assertThat(workersOf(sharing).findValuesAsText("workerId")).containsExactly("worker-1");
+        soon(() ->
+            assertThat(workersOf(sharing).findValuesAsText("workerId")).containsExactly("worker-1"));
         JsonNode open = succeed(sharing, "people", "--json").json().at("/invitations/0");
         assertThat(open.get("placesLeft").asInt()).isEqualTo(1);
         succeed(sharing, "people", "remove", "--invitation", open.get("id").asText());
@@ -96,9 +108,9 @@ class JoinIT {
 
     succeed(sharing, "people", "remove", "--computer", "desk");
 
-    assertThat(computersOf(sharing)).doesNotContain("desk");
-    assertThat(joining.trainyard("runs").err()).contains("is not a member of the cluster");
-    assertThat(succeed(joining, "status").out()).contains("or has removed this one");
+    soon(() -> assertThat(computersOf(sharing)).doesNotContain("desk"));
+    soon(() -> assertThat(joining.trainyard("runs").err()).contains("is not a member of the cluster"));
+    soon(() -> assertThat(succeed(joining, "status").out()).contains("or has removed this one"));
     JsonNode people = succeed(sharing, "people", "--json").json();
     assertThat(people.get("computers")).isEmpty();
     assertThat(people.at("/people/0/name").asText()).isEqualTo("alice");
@@ -121,23 +133,32 @@ class JoinIT {
     }
     succeed(sharing, "scripts", "allow", "host", "--yes", "--direct", "10.77.0.1");
     succeed(joining, "scripts", "allow", "host", "--yes", "--direct", "10.77.0.2");
-    String direct = "run --queue --workers 2 python ranks.py gloo";
+    String direct = TWO_RANKS + "python ranks.py gloo";
     assertThat(sharing.trainyardIn(folder, direct.split(" ", -1)).err())
         .contains("1 on laptop. They use the script's own back end", "succeeded")
         .contains("trainyard/rank1/weights.json");
 
     succeed(sharing, "scripts", "deny");
     succeed(sharing, "scripts", "allow", "host", "--yes");
-    String queue = "run --queue --workers 2 --restarts 1 --detach --json python ranks_outage.py";
+    String queue = TWO_RANKS + "--restarts 1 --detach --json python ranks_outage.py";
     String run = sharing.trainyardIn(folder, queue.split(" ", -1)).json().get("runId").asText();
     awaitLine(run, "[rank1]: summing", sharing);
     return run;
   }
 
+  /** A command can answer before the other services have heard of a change. */
+  private static void soon(ThrowingRunnable assertion) {
+    await()
+        .atMost(MINUTES)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(POLL)
+        .untilAsserted(assertion);
+  }
+
   private static void awaitLine(String run, String text, Computer sharing) {
     await(text)
         .atMost(MINUTES)
-        .pollInterval(Duration.ofSeconds(4))
+        .pollInterval(POLL)
         .untilAsserted(() -> assertThat(succeed(sharing, "logs", run).out()).contains(text));
   }
 
@@ -166,8 +187,7 @@ class JoinIT {
   private static void awaitState(String worker, String state, Computer sharing) {
     await(worker + " is " + state)
         .atMost(MINUTES)
-        // Each look starts a JVM.
-        .pollInterval(Duration.ofSeconds(4))
+        .pollInterval(POLL)
         .until(() -> stateOf(worker, sharing).equals(state));
   }
 
@@ -175,7 +195,7 @@ class JoinIT {
     await(text)
         .atMost(MINUTES)
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofSeconds(4))
+        .pollInterval(POLL)
         .until(() -> succeed(sharing, "status").out().contains(text));
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.acceptance;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ final class TestNetwork implements AutoCloseable {
 
   private final String prefix = "ty" + ProcessHandle.current().pid() + "-";
   private final String network = prefix + "switch";
+  private final List<CommandRelay> relays = new ArrayList<>();
 
   /** Skips the test where network namespaces cannot be created. */
   TestNetwork() {
@@ -42,13 +44,14 @@ final class TestNetwork implements AutoCloseable {
 
   /** One computer, with a TRAINYARD_HOME of its own. */
   record Computer(
-      String namespace, Path home, String cable, String network, Map<String, String> variables) {
-    Computer with(Map<String, String> others) {
-      return new Computer(namespace, home, cable, network, others);
-    }
-
+      String namespace,
+      Path home,
+      String cable,
+      String network,
+      Map<String, String> variables,
+      CommandRelay relay) {
     ShellCommand.Result trainyard(String... arguments) {
-      return trainyardIn(FOLDER, arguments);
+      return relay.run(arguments);
     }
 
     ShellCommand.Result trainyardIn(Path folder, String... arguments) {
@@ -70,7 +73,7 @@ final class TestNetwork implements AutoCloseable {
   }
 
   /** Connects another computer. */
-  Computer add(int number, Path home) {
+  Computer add(int number, Path home, Map<String, String> variables) throws IOException {
     String namespace = prefix + number;
     String cable = "cable" + number;
     require(List.of("ip", "netns", "add", namespace));
@@ -80,7 +83,10 @@ final class TestNetwork implements AutoCloseable {
     ip(namespace, "addr add 10.77.0." + number + "/24 dev eth0");
     ip(namespace, "link set eth0 up");
     ip(namespace, "link set lo up");
-    return new Computer(namespace, home, cable, network, Map.of());
+    CommandRelay relay =
+        new CommandRelay(List.of("ip", "netns", "exec", namespace), home, variables);
+    relays.add(relay);
+    return new Computer(namespace, home, cable, network, variables, relay);
   }
 
   private static void ip(String namespace, String command) {
@@ -100,9 +106,10 @@ final class TestNetwork implements AutoCloseable {
     return ShellCommand.run(FOLDER, Map.of(), command);
   }
 
-  /** Deletes the network. All processes in it must have ended. */
+  /** Deletes the network. Trainyard must have ended in it. */
   @Override
   public void close() {
+    relays.forEach(CommandRelay::close);
     for (String line : run(List.of("ip", "netns", "list")).out().lines().toList()) {
       String name = line.split(" ", -1)[0];
       if (name.startsWith(prefix)) {
