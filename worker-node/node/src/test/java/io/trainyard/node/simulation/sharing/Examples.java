@@ -18,8 +18,6 @@ final class Examples {
   static final ItemShape SHAPE = ItemShape.of(12);
   static final int CLASSES = 3;
 
-  static final ItemShape PICTURE = ItemShape.of(10, 10, 1);
-
   private Examples() {}
 
   static InMemorySplitData mixed(int count, int partSize) {
@@ -42,8 +40,8 @@ final class Examples {
   }
 
   /** All pixels of a picture are equal to the first. */
-  static InMemorySplitData pictures(int count, int partSize) {
-    return of(PICTURE, count, partSize, (index, random) -> random.nextInt(256));
+  static InMemorySplitData pictures(ItemShape shape, int count, int partSize) {
+    return of(shape, count, partSize, (index, random) -> random.nextInt(256));
   }
 
   @FunctionalInterface
@@ -68,7 +66,7 @@ final class Examples {
       for (int index = first; raw.hasRemaining(); index++) {
         random.nextBytes(item);
         item[0] = (byte) firstByte.of(index, random);
-        if (shape.equals(PICTURE)) {
+        if (!shape.equals(SHAPE)) {
           Arrays.fill(item, item[0]);
         }
         raw.putShort((short) ((item[0] & 0xFF) * CLASSES / 256)).put(item);

@@ -1,6 +1,5 @@
 package io.trainyard.node.simulation.sharing;
 
-import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.WorkerCountChange;
@@ -60,7 +59,7 @@ class LargeStepsTest {
   @Test
   void aStreamedDatasetAndANetworkWithoutWhiteningTakeLargeStepsToo() {
     run.streams = true;
-    run.settings = run.settings.with(LAYERS, "conv 6, batchnorm, relu, globalmaxpool");
+    run.useMuon(12, "conv 6, batchnorm, relu, globalmaxpool", 8);
     run.addGuests(3);
 
     TrainingOutcome.Finished end = run.finish();

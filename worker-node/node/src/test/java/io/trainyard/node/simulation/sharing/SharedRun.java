@@ -18,6 +18,7 @@ import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.HyperparameterRequest;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.merging.LargeSteps;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
@@ -118,21 +119,19 @@ final class SharedRun {
 
   /** Makes the items tiny pictures, which a convolution learns with Muon. */
   void useMuon(int epochs) {
+    useMuon(epochs, "whiten, relu, conv 6, batchnorm, relu, globalmaxpool", 7);
+  }
+
+  /** The side should be the smallest with which the layers suit large steps. */
+  void useMuon(int epochs, String layers, int side) {
     model = ModelType.CNN;
-    shape = Examples.PICTURE;
-    training = Examples.pictures((int) training.items(), PART_SIZE);
-    validation = Examples.pictures(200, PART_SIZE);
-    test = Examples.pictures(500, PART_SIZE);
+    shape = ItemShape.of(side, side, 1);
+    training = Examples.pictures(shape, (int) training.items(), PART_SIZE);
+    validation = Examples.pictures(shape, 200, PART_SIZE);
+    test = Examples.pictures(shape, 500, PART_SIZE);
     settings =
-        settings(
-            epochs,
-            Map.of(
-                "layers",
-                "whiten, relu, conv 6, batchnorm, relu, globalmaxpool",
-                "optimizer",
-                "muon",
-                "schedule",
-                "linear"));
+        settings(epochs, Map.of("layers", layers, "optimizer", "muon", "schedule", "linear"));
+    assertThat(LargeSteps.suit(layout(), settings)).as("suits large steps").isTrue();
   }
 
   void use(BenchmarkDataset data, TrainingSpec spec) {
