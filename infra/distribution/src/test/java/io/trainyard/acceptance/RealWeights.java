@@ -65,6 +65,14 @@ public final class RealWeights {
     return Files.readAllBytes(target);
   }
 
+  /** Puts them into the cache of a home that does not run. Skips the test if they cannot be had. */
+  public static void cacheIn(Path home, Encoder encoder) throws IOException, InterruptedException {
+    Path cache = Files.createDirectories(home.resolve("cache/weights"));
+    for (WeightsFile file : encoder.files()) {
+      Files.write(cache.resolve(file.sha256()), download(file, cache));
+    }
+  }
+
   /** Skips the test if they cannot be had. */
   public static void assume(TestCluster cluster, Encoder encoder) {
     assumeTrue(

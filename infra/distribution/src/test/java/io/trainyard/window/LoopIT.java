@@ -25,8 +25,8 @@ class LoopIT {
   private final ToyPhotos photos = new ToyPhotos();
 
   @Test
-  void twoCorrectedLabelsAndTenMorePhotos() throws IOException, TimeoutException {
-    for (int i = 0; i < 25; i++) {
+  void twoCorrectedLabelsAndTenMorePhotos() throws IOException, InterruptedException, TimeoutException {
+    for (int i = 0; i < 15; i++) {
       // The first photo of each folder belongs into the other.
       photos.write(folder.resolve("toys/ball/" + i + ".png"), /* round= */ i != 0);
       photos.write(folder.resolve("toys/brick/" + i + ".png"), /* round= */ i == 0);
@@ -35,9 +35,8 @@ class LoopIT {
       photos.write(
           folder.resolve((i < 8 ? "more/ball/" : "more/") + i + ".png"), /* round= */ i < 8);
     }
-    try (TestCluster cluster = TestCluster.embedded(Map.of())) {
-      RealWeights.assume(cluster, Encoder.DINOV2_SMALL);
-      assertThat(cluster.trainyard("down").exitCode()).isZero();
+    try (TestCluster cluster = TestCluster.unstartedEmbedded(folder, Map.of())) {
+      RealWeights.cacheIn(cluster.home(), Encoder.DINOV2_SMALL);
       // The window starts the programs of the build, among which it does not run here.
       System.setProperty(LIB, Path.of("target/trainyard/lib").toAbsolutePath().toString());
       try (ControlCenterRobot window = ControlCenterRobot.open(cluster.home())) {
@@ -49,13 +48,13 @@ class LoopIT {
         window.awaitTexts(List.of("toys-pretrained-2", "Succeeded"));
         window.awaitVerdict();
         window.awaitTexts(List.of("on new items"));
+        assertThat(cluster.succeed("dataset", "versions", "toys").out())
+            .contains("2 corrected", "10 added");
       } finally {
         System.clearProperty(LIB);
       }
       // The closed window has only asked the embedded mode to stop.
       cluster.succeed("down");
-      assertThat(cluster.succeed("dataset", "versions", "toys").out())
-          .contains("2 corrected", "10 added");
     }
   }
 
