@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -23,13 +24,14 @@ final class GuideInputs {
   private static final List<String> ORIGINS = List.of("usa", "japan", "europe");
   private static final List<String> KINDS = List.of("ham", "spam");
   private static final List<String> FRUIT = List.of("lemon", "lime", "orange");
+  private static final List<String> CELLS = List.of("Platelets", "RBC", "WBC");
   private static final List<String> WORDS = List.of("one", "two", "three");
   private static final List<String> SPEAKERS = List.of("george", "lucas", "theo");
   private static final List<String> MOVES = List.of("badminton", "running", "standing", "walking");
 
   /** The words of an output whose choice and order depend on the data. */
   static final List<String> NAMES =
-      Stream.of(COLUMNS, ORIGINS, KINDS, FRUIT, DrawnCells.NAMES, WORDS, SPEAKERS, MOVES)
+      Stream.of(COLUMNS, ORIGINS, KINDS, FRUIT, CELLS, WORDS, SPEAKERS, MOVES)
           .flatMap(List::stream)
           .toList();
 
@@ -106,9 +108,47 @@ final class GuideInputs {
   }
 
   private void cells() throws IOException {
-    DrawnCells.writeYolo(folder.resolve("cells"), 21);
-    DrawnCells.draw(folder.resolve("new-cells/a.jpg"), 100);
-    DrawnCells.draw(folder.resolve("new-cells/b.jpg"), 101);
+    Files.write(file("cells/classes.txt"), CELLS);
+    for (int i = 0; i < 21; i++) {
+      Files.write(file("cells/labels/" + i + ".txt"), strip("cells/images/" + i + ".jpg", i));
+    }
+    strip("new-cells/a.jpg", 0);
+    strip("new-cells/b.jpg", 1);
+  }
+
+  /**
+   * Draws a cell of each class, and returns their lines for YOLO. Pictures are scaled to a fixed
+   * longer side, so only a narrow one is cheap to encode and to learn.
+   */
+  private List<String> strip(String name, int firstKind) throws IOException {
+    int width = 392;
+    int height = 56;
+    List<Color> colours = List.of(Color.GREEN, Color.RED, Color.BLUE);
+    BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+    Graphics2D pen = image.createGraphics();
+    pen.setColor(Color.LIGHT_GRAY);
+    pen.fillRect(0, 0, width, height);
+    List<String> boxes = new ArrayList<>();
+    int room = width / CELLS.size();
+    for (int place = 0; place < CELLS.size(); place++) {
+      int kind = (firstKind + place) % CELLS.size();
+      int size = random.nextInt(40, 52);
+      int x = place * room + random.nextInt(room - size);
+      int y = random.nextInt(height - size);
+      pen.setColor(colours.get(kind));
+      pen.fillOval(x, y, size, size);
+      boxes.add(
+          "%s %s %s %s %s"
+              .formatted(
+                  kind,
+                  (x + size / 2.0) / width,
+                  (y + size / 2.0) / height,
+                  (double) size / width,
+                  (double) size / height));
+    }
+    pen.dispose();
+    ImageIO.write(image, "jpg", file(name).toFile());
+    return boxes;
   }
 
   private void spoken() throws IOException {

@@ -7,9 +7,11 @@ import io.trainyard.contract.encoder.Encoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +36,7 @@ class GuidesIT {
           Guide.FORECASTS,
           Encoder.CHRONOS_2);
   private static final String NAME = "\\b(?:" + String.join("|", GuideInputs.NAMES) + ")\\b";
+  private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
 
   private final TestCluster cluster = TestCluster.shared();
   @TempDir Path folder;
@@ -44,12 +47,26 @@ class GuidesIT {
     prepare(guide);
 
     for (Step step : guide.steps()) {
-      String printed = run("sh", "-ec", step.command());
+      // One guide shows that the commands work in a shell, with paths relative to its folder.
+      String printed =
+          guide == Guide.TABLES ? run("sh", "-ec", step.command()) : call(step.command());
 
       assertHasForm(printed, step.output());
     }
 
     assertExported(guide);
+  }
+
+  /** Needs no new JVM. This one has another working folder, so files get their whole paths. */
+  private String call(String command) {
+    List<String> words = new ArrayList<>();
+    for (MatchResult match : WORD.matcher(command).results().toList()) {
+      String word = match.group().replace("\"", "");
+      boolean isOutput = !words.isEmpty() && words.getLast().equals("-o");
+      words.add(isOutput || Files.exists(folder.resolve(word)) ? folder + "/" + word : word);
+    }
+    assertThat(words.removeFirst()).isEqualTo("trainyard");
+    return cluster.succeed(words.toArray(String[]::new)).out().replace(folder + "/", "");
   }
 
   @ParameterizedTest
@@ -92,6 +109,8 @@ class GuidesIT {
             sessions
                 .get(i)
                 .replace("python train.py", python + " train.py")
+                // On busy cores, several threads of PyTorch spin while they wait for each other.
+                .replace("--queue", "--queue --env OMP_NUM_THREADS=1")
                 .replace("allow host", "allow host --read " + environment + " --read " + base));
       }
     } finally {
@@ -111,8 +130,9 @@ class GuidesIT {
   /** Each line is checked by itself, because the two streams of a script have no common order. */
   private void type(String session) {
     for (String step : session.substring(2).split("(?m)^\\$ ", -1)) {
-      String printed =
-          withoutIds(run("sh", "-ec", step.lines().findFirst().orElseThrow() + " 2>&1"));
+      String command = step.lines().findFirst().orElseThrow();
+      boolean onlyReads = command.matches("trainyard (show|compare) .*");
+      String printed = withoutIds(onlyReads ? call(command) : run("sh", "-ec", command + " 2>&1"));
       step.lines().skip(1).forEach(line -> assertHasForm(printed, withoutIds(line)));
     }
   }
@@ -124,7 +144,7 @@ class GuidesIT {
   /** Sentences also name options, which no step uses. */
   @Test
   void everyNamedOptionExists() {
-    String help = run("sh", "-ec", "trainyard train --help; trainyard predict --help");
+    String help = call("trainyard train --help") + call("trainyard predict --help");
 
     for (Guide guide : Guide.values()) {
       assertThat(guide.find("[` ](--?[a-z][a-z-]*)"))
