@@ -95,16 +95,6 @@ class QueuedScriptIT extends QueuedScriptFixture {
   }
 
   @Test
-  void theClientsPackagesGiveWayToPinsAndTheScriptsPipIsFree() throws IOException {
-    Files.writeString(folder.resolve("requirements.txt"), "base==1\n");
-
-    ShellCommand.Result result =
-        queue("--env", "PYTHONPATH=", "sh", "-c", "pip freeze; echo build=$PIP_BUILD_CONSTRAINT");
-
-    assertThat(result.out().lines()).contains("base==1", "httpx==0.27", "build=");
-  }
-
-  @Test
   void aMembersScriptWaitsForThePermissionAndEndsWithIt() throws IOException {
     TeamMember alice = host.invite("alice", Role.MEMBER);
     TeamMember bob = host.invite("bob", Role.MEMBER);
@@ -218,8 +208,8 @@ class QueuedScriptIT extends QueuedScriptFixture {
   }
 
   @Test
-  void anEnvironmentIsMadeOnceAndHasOurClientWhateverNamesAnother() throws IOException {
-    Files.writeString(folder.resolve("requirements.txt"), "trainyard==99\nhelper\n");
+  void anEnvironmentIsMadeOnceKeepsPinsAndHasOurClientWhateverNamesAnother() throws IOException {
+    Files.writeString(folder.resolve("requirements.txt"), "trainyard==99\nhelper\nbase==1\n");
     Files.writeString(
         folder.resolve("train.py"),
         """
@@ -227,13 +217,17 @@ class QueuedScriptIT extends QueuedScriptFixture {
         with trainyard.init() as run:
             run.log({"loss": 0.5}, step=1)
         """);
+    String freeze = "pip freeze >&2; echo build=$PIP_BUILD_CONSTRAINT >&2";
 
-    ShellCommand.Result first = queue("--", "python", "train.py");
+    // Without the owner's packages, those that the client needs are installed, too.
+    ShellCommand.Result first = queue("--env", "PYTHONPATH=", "sh", "-c", freeze);
     ShellCommand.Result second = queue("--", "python", "train.py");
 
     assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
-    assertThat(first.err()).contains("Successfully installed helper-1\n");
-    assertThat(first.out()).isEmpty();
+    assertThat(first.err()).contains("Successfully installed base-1 helper-1\n");
+    assertThat(first.err().lines()).contains("base==1", "httpx==0.27", "build=");
+    assertThat(second.exitCode()).as(second.out() + second.err()).isZero();
+    assertThat(first.out() + second.out()).isEmpty();
     assertThat(second.err()).doesNotContain("Making an environment");
     assertThat(Objects.requireNonNull(last().script()).summary().latest())
         .containsEntry("loss", 0.5);
