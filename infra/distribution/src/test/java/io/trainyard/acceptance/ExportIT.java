@@ -8,30 +8,26 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exports a run from a cluster, and imports it into an empty home of the embedded mode. */
+/** Exports a run from a cluster, and imports it into the embedded mode. */
 @OwnCluster(OwnCluster.SHARED)
 @Tag("long")
 class ExportIT {
   @TempDir Path folder;
 
-  private final TestCluster target = TestCluster.embedded(Map.of());
+  private final TestCluster target = TestCluster.shared();
 
   /** Where commands go: the source, and later the target. */
   private TestCluster cluster = TestCluster.sharedCluster();
-
-  @AfterEach
-  void stop() {
-    target.close();
-  }
 
   @Test
   void anImportedRunHasItsModelDatasetMetricsAndLogLines() throws IOException {
@@ -47,14 +43,14 @@ class ExportIT {
                 "--batch-size",
                 "8",
                 "--name",
-                "first",
+                "first-shades",
                 "--json")
             .lastJson()
             .path("runId")
             .asText();
     succeeds("tag", run, "+baseline");
     succeeds("note", run, "keep this");
-    succeeds("model", "label", run, "production");
+    succeeds("model", "label", run, "exported");
     JsonNode exported = json("/api/v1/runs/" + run);
     // The stream ends after the last line of the log.
     assertThat(cluster.get("/logs/stream?run=" + run).body()).contains("event: end");
@@ -68,10 +64,13 @@ class ExportIT {
 
     cluster = target;
     assertThat(cluster.trainyard("show", run).exitCode()).as("the run is unknown").isEqualTo(1);
+    List<String> datasets = datasetIds();
     byte[] half = Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) / 2);
     Path cut = Files.write(folder.resolve("cut.zip"), half);
     assertThat(cluster.trainyard("import", cut.toString()).err()).contains("cut off");
-    assertThat(json("/api/v1/datasets").path("datasets")).isEmpty();
+    assertThat(datasetIds())
+        .containsExactlyInAnyOrderElementsOf(datasets)
+        .doesNotContain(exported.required("datasetId").asText());
     JsonNode imported = succeeds("import", file.toString(), "--json").json();
 
     assertThat(imported.path("status").asText()).isEqualTo("imported");
@@ -100,13 +99,13 @@ class ExportIT {
         .isNotEmpty();
 
     Path picture = folder.resolve("pictures/dark/1.png");
-    JsonNode answer = succeeds("predict", "production", picture.toString(), "--json").json();
+    JsonNode answer = succeeds("predict", "exported", picture.toString(), "--json").json();
     assertThat(answer.at("/prediction/classes/0/label").asText()).isEqualTo("dark");
-    succeeds("model", "download", "production", "-o", folder.resolve("model.zip").toString());
+    succeeds("model", "download", "exported", "-o", folder.resolve("model.zip").toString());
     assertThat(succeeds("import", file.toString()).out()).contains("was there already");
     String child =
         succeeds("continue", run, "--epochs", "1", "--json").lastJson().path("runId").asText();
-    assertThat(succeeds("compare", run, child).out()).contains("first");
+    assertThat(succeeds("compare", run, child).out()).contains("first-shades");
     assertThat(succeeds("audit").exitCode()).isZero();
 
     succeeds("import", prices);
@@ -115,15 +114,31 @@ class ExportIT {
 
   /** Returns an answer of its model. */
   private String exportRunWithANumber(String file) throws IOException {
-    String dataset = TinyDataset.PRICES.storeIn(cluster, folder);
-    succeeds("train", "--dataset", dataset, "--epochs", "3", "--name", "priced");
-    succeeds("export", "priced", "--with-datasets", "-o", file);
+    String dataset =
+        new TinyDataset("exported-prices", ExportIT::writePrices, TinyDataset.PRICES.options())
+            .storeIn(cluster, folder);
+    succeeds("train", "--dataset", dataset, "--epochs", "3", "--name", "exported-prices");
+    succeeds("export", "exported-prices", "--with-datasets", "-o", file);
     return predictPrice();
+  }
+
+  /** With a row of its own, so that the target cannot have this dataset from another test. */
+  private static Path writePrices(Path folder) throws IOException {
+    Path table = TinyDataset.PRICES.content().write(folder);
+    return Files.writeString(table, "91,185000\n", StandardOpenOption.APPEND);
+  }
+
+  private List<String> datasetIds() {
+    return json("/api/v1/datasets")
+        .required("datasets")
+        .valueStream()
+        .map(dataset -> dataset.required("id").asText())
+        .toList();
   }
 
   private String predictPrice() {
     return TestCluster.json(
-            cluster.post("/api/v1/models/priced/predict", Map.of("row", Map.of("area", 90))))
+            cluster.post("/api/v1/models/exported-prices/predict", Map.of("row", Map.of("area", 90))))
         .path("number")
         .toString();
   }
