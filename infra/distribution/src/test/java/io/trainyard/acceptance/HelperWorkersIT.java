@@ -23,8 +23,19 @@ class HelperWorkersIT {
   void aWorkerOfTheSameComputerDoesNotHelpUnasked() {
     cluster.storeSmallDigits();
 
-    JsonNode ended =
-        cluster.awaitSuccess(submit(Map.of("dataset", SmallDigitsDataset.NAME, "epochs", 2)));
+    // Long enough that a worker of another computer would help.
+    Map<String, Object> task =
+        Map.of(
+            "dataset",
+            SmallDigitsDataset.NAME,
+            "epochs",
+            2,
+            "filters",
+            List.of(16, 16),
+            "units",
+            List.of(32));
+
+    JsonNode ended = cluster.awaitSuccess(submit(task));
 
     assertThat(ended.path("result").has("workers")).as(ended.toString()).isFalse();
     // A helper says this before it has a share, which it may never get on busy cores.
