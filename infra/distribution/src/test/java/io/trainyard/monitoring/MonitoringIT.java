@@ -12,8 +12,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -70,7 +73,7 @@ class MonitoringIT {
     List<String> selectors =
         PromQlExpression.all().stream().flatMap(PromQlExpression::selectors).distinct().toList();
 
-    await().untilAsserted(() -> assertThat(selectors).allMatch(prometheus::has));
+    awaitEach(selectors, prometheus::has);
   }
 
   @Test
@@ -83,9 +86,7 @@ class MonitoringIT {
           .as("%s %s", expression, answer)
           .isEqualTo("success");
     }
-    await()
-        .untilAsserted(() ->
-            assertThat(all.stream().filter(PromQlExpression::shown)).allMatch(MonitoringIT::shows));
+    awaitEach(all.stream().filter(PromQlExpression::shown).toList(), MonitoringIT::shows);
   }
 
   @Test
@@ -94,6 +95,18 @@ class MonitoringIT {
 
     assertThat(prometheus.has("trainyard_worker")).isFalse();
     assertThat(prometheus.query("sum by node (up)").path("status").asText()).isEqualTo("error");
+  }
+
+  /** Asks again only for what is missing, because each question is a query. */
+  private static <T> void awaitEach(List<T> all, Predicate<T> found) {
+    List<T> missing = new ArrayList<>(all);
+    await()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(() -> {
+          missing.removeIf(found);
+          assertThat(missing).isEmpty();
+        });
   }
 
   private static boolean shows(PromQlExpression expression) {
