@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecordedModelsIT {
   private static final Path RECORDED = Path.of("src/test/resources/recorded").toAbsolutePath();
 
+  /** The ids of the runs of each export that a home has imported. */
+  private static final Map<Import, List<String>> IMPORTED = new HashMap<>();
+
   private final TestCluster cluster = TestCluster.shared();
+
+  private record Import(Path home, String version) {}
 
   static List<String> versions() throws IOException {
     try (Stream<Path> folders = Files.list(RECORDED)) {
@@ -74,6 +81,11 @@ class RecordedModelsIT {
   }
 
   private static List<String> importRuns(TestCluster cluster, String version) {
+    return IMPORTED.computeIfAbsent(
+        new Import(cluster.home(), version), _ -> importExport(cluster, version));
+  }
+
+  private static List<String> importExport(TestCluster cluster, String version) {
     Path export = RECORDED.resolve(version).resolve(ModelRecorder.EXPORT);
     ShellCommand.Result imported = cluster.trainyard("import", export.toString(), "--json");
     assertThat(imported.exitCode()).as("%s%s", imported.out(), imported.err()).isZero();
