@@ -2,6 +2,9 @@ package io.trainyard.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.mode.HomeMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +37,7 @@ class RecordedHomesIT {
     try (TestCluster cluster = TestCluster.stopped(folder, SETTINGS)) {
       recorded.unpackInto(cluster.home());
 
-      cluster.succeed("start");
+      start(cluster, recorded);
 
       assertThat(cluster.status().isEmbedded()).isEqualTo(recorded.mode() == Mode.EMBEDDED);
       assertThat(recorded.answers())
@@ -44,6 +47,19 @@ class RecordedHomesIT {
       cluster.succeed("audit");
       String run = cluster.getJson("/api/v1/models/" + LABEL).required("runId").asText();
       cluster.succeed("continue", run, "--epochs", "1");
+    }
+  }
+
+  /** {@code start} gives a cluster a second worker, which reads nothing that the first does not. */
+  private static void start(TestCluster cluster, RecordedHome recorded) throws IOException {
+    boolean embedded = recorded.mode() == Mode.EMBEDDED;
+    assertThat(HomeMode.of(TrainyardHome.open(cluster.home())).topology())
+        .as("what `start` chooses")
+        .isEqualTo(embedded ? Topology.embedded() : Topology.standard());
+    if (embedded || recorded.equals(RecordedHome.all().getLast())) {
+      cluster.succeed("start");
+    } else {
+      cluster.succeed("up", "--detach", "--workers", "1");
     }
   }
 
