@@ -39,7 +39,9 @@ class IdempotentSubmitIT {
   }
 
   private HttpResponse<String> submit(String key, int epochs) {
-    byte[] body = Json.bytes(Map.of("dataset", SmallDigitsDataset.NAME, "epochs", epochs));
+    byte[] body =
+        Json.bytes(
+            Map.of("dataset", SmallDigitsDataset.NAME, "epochs", epochs, "units", List.of(8)));
     return cluster.send(
         cluster
             .request("/send_task/mlp")
