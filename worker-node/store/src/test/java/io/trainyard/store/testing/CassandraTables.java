@@ -33,6 +33,19 @@ public final class CassandraTables {
   }
 
   /**
+   * Skips the tables without rows, because each truncation writes to the disk. Only for tables whose
+   * deletions bear the real time: a deletion in the future would hide the next test's rows.
+   */
+  static void truncateIfUsed(CassandraSession session, String... tables) {
+    for (String table : tables) {
+      var first = SimpleStatement.newInstance("SELECT * FROM trainyard." + table + " LIMIT 1");
+      if (session.driver().execute(first.setTimeout(LIMIT)).one() != null) {
+        truncate(session, table);
+      }
+    }
+  }
+
+  /**
    * Flips a bit in a part of a blob.
    *
    * @param forge whether the part's checksum is made to fit

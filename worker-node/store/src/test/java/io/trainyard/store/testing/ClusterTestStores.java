@@ -61,9 +61,9 @@ public final class ClusterTestStores implements TestStores {
   public Stores empty() {
     var _ = emptyLog();
     emptyBlobs();
-    CassandraTables.truncate(
+    CassandraTables.truncate(session(), "datasets");
+    CassandraTables.truncateIfUsed(
         session(),
-        "datasets",
         "run_metrics",
         "run_metric_samples",
         "run_series",
@@ -76,7 +76,8 @@ public final class ClusterTestStores implements TestStores {
 
   @Override
   public void emptyBlobs() {
-    CassandraTables.truncate(session(), "blobs", "blob_parts", "under_replicated", "embeddings");
+    CassandraTables.truncate(session(), "blobs", "blob_parts", "under_replicated");
+    CassandraTables.truncateIfUsed(session(), "embeddings");
   }
 
   @Override
