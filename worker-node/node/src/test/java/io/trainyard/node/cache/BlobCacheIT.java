@@ -18,6 +18,7 @@ import io.trainyard.store.testing.TestStores;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("long")
 class BlobCacheIT {
   private static final long FULL = 512L << 20;
+
+  /** Filling all of {@link #FULL} would take seconds. */
+  private static final long LOWERED = FULL / 8;
 
   private SimpleMeterRegistry meters = new SimpleMeterRegistry();
   private RealServices services;
@@ -201,6 +205,8 @@ class BlobCacheIT {
     services.inRedis(connection ->
         assertThat(connection.sync().configGet("maxmemory-policy"))
             .containsEntry("maxmemory-policy", "allkeys-lru"));
+    services.inRedis(connection ->
+        assertThat(connection.sync().configGet("maxmemory")).containsValue(Long.toString(FULL)));
     String old = stored(chunk(1_000_000, 200));
     String young = stored(chunk(1_000_000, 201));
     assertThat(cache.read(old).inRedis().join()).isTrue();
@@ -209,7 +215,8 @@ class BlobCacheIT {
     long before = evicted();
     try {
       // Redis measures idle time in whole seconds.
-      await().until(() -> idleSeconds(old) >= 1);
+      await().pollDelay(Duration.ofSeconds(1)).until(() -> idleSeconds(old) >= 1);
+      limitMemory(LOWERED);
       services.inRedis(BlobCacheIT::fill);
       assertThat(cache.read(young).inRedis().join()).isTrue();
 
@@ -217,8 +224,13 @@ class BlobCacheIT {
       assertThat(cache.read(young).hit()).isTrue();
       assertThat(cache.read(old).hit()).isFalse();
     } finally {
+      limitMemory(FULL);
       services.inRedis(connection -> connection.sync().flushall());
     }
+  }
+
+  private void limitMemory(long bytes) {
+    services.inRedis(connection -> connection.sync().configSet("maxmemory", Long.toString(bytes)));
   }
 
   /**
@@ -226,8 +238,8 @@ class BlobCacheIT {
    * all.
    */
   private static void fill(StatefulRedisConnection<byte[], byte[]> connection) {
-    byte[] value = new byte[8 << 20];
-    for (int i = 0; i < 3 * FULL / value.length; i++) {
+    byte[] value = new byte[1 << 20];
+    for (int i = 0; i < 3 * LOWERED / value.length; i++) {
       connection.sync().set(("filler " + i).getBytes(StandardCharsets.US_ASCII), value);
     }
   }
