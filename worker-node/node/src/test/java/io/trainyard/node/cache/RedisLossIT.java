@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @SuppressWarnings("NullAway.Init")
 class RedisLossIT {
   private static final int CHUNKS = 8;
+  private static final List<ByteBuffer> CONTENTS =
+      IntStream.range(0, CHUNKS).mapToObj(RedisLossIT::noise).toList();
 
   private SimpleMeterRegistry meters;
   private final List<String> ids = new ArrayList<>();
@@ -72,6 +75,14 @@ class RedisLossIT {
   }
 
   private static ByteBuffer chunk(int number) {
+    return CONTENTS.get(number).duplicate();
+  }
+
+  private void readChunk(int number) {
+    assertThat(cache.read(ids.get(number)).raw()).isEqualTo(chunk(number));
+  }
+
+  private static ByteBuffer noise(int number) {
     byte[] bytes = new byte[400_000];
     new Random(900 + number).nextBytes(bytes);
     return ByteBuffer.wrap(bytes);
@@ -91,7 +102,7 @@ class RedisLossIT {
     private void read() {
       try {
         for (int i = 0; !ended.get(); i = (i + 1) % CHUNKS) {
-          assertThat(cache.read(ids.get(i)).raw()).isEqualTo(chunk(i));
+          readChunk(i);
           reads.incrementAndGet();
         }
       } catch (RuntimeException | AssertionError e) {
@@ -120,12 +131,13 @@ class RedisLossIT {
     return meters.counter(MetricNames.CACHE_HITS).count();
   }
 
+  /** Reads by itself, because a {@link Reader} would occupy a core until the breaker closes. */
   private void assertThatRedisIsUsedAgain() {
     double before = hits();
     await()
-        .untilAsserted(() -> {
-          assertThat(breaker()).isZero();
-          assertThat(hits()).isGreaterThan(before);
+        .until(() -> {
+          readChunk(0);
+          return breaker() == 0 && hits() > before;
         });
   }
 
@@ -142,8 +154,8 @@ class RedisLossIT {
         services.thawRedis();
       }
       reader.readsOn(CHUNKS);
-      assertThatRedisIsUsedAgain();
     }
+    assertThatRedisIsUsedAgain();
     await().untilAsserted(() -> assertThat(redis.ping()).isPresent());
   }
 
@@ -154,8 +166,8 @@ class RedisLossIT {
       services.killRedis();
       reader.readsOn(3 * CHUNKS);
       services.startRedis();
-      assertThatRedisIsUsedAgain();
     }
+    assertThatRedisIsUsedAgain();
   }
 
   @Test
@@ -167,8 +179,8 @@ class RedisLossIT {
       reader.readsOn(CHUNKS);
       services.inRedis(connection -> connection.sync().flushall());
       reader.readsOn(2 * CHUNKS);
-      assertThatRedisIsUsedAgain();
     }
+    assertThatRedisIsUsedAgain();
     assertThat(meters.counter(MetricNames.CACHE_MISSES).count()).isGreaterThan(misses);
     assertThat(meters.counter(StoreMetrics.CACHE_FAILURES).count()).isZero();
   }
