@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,18 +54,27 @@ import org.junit.jupiter.api.io.TempDir;
 class DatasetLoaderIT {
   private static final int ITEMS = 24_000;
 
+  /** No test changes the dataset, so it is stored once. */
+  @AutoClose private static EmbeddedTestStores stores;
+
+  private static String id;
+
   @TempDir Path folder;
 
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  @AutoClose private final EmbeddedTestStores stores = TestStores.embedded();
   private RedisCache redis;
   private DatasetCatalog catalog;
   private BlobCache cache;
   private DatasetLoader source;
-  private String id;
+
+  @BeforeAll
+  static void store(@TempDir Path folder) throws IOException {
+    stores = TestStores.embedded();
+    id = ingest(folder, "set", ITEMS, 1);
+  }
 
   @BeforeEach
-  void store(RealServices services) throws IOException {
+  void connect(RealServices services) {
     services.inRedis(connection -> connection.sync().flushall());
     redis = services.redis(meters);
     BlobStore blobs = stores.blobs(Clock.systemUTC(), meters);
@@ -72,15 +82,15 @@ class DatasetLoaderIT {
     catalog = new DatasetCatalog(table, blobs);
     cache = new BlobCache(redis, blobs, meters);
     source = new DatasetLoader(catalog, cache, new DatasetMemoryLimits(1L << 30, 32), folder);
-    id = ingest(table, blobs);
   }
 
-  private String ingest(DatasetTable table, BlobStore blobs) throws IOException {
+  private static String ingest(Path folder, String name, int items, int seed) throws IOException {
+    BlobStore blobs = stores.stores().blobs();
     DatasetsService datasets =
         new DatasetsService(
-            table,
+            stores.stores().datasets(),
             blobs,
-            cache,
+            new BlobCache(stores.stores().cache(), blobs, new SimpleMeterRegistry()),
             new MnistFinder(
                 Optional.empty(), folder.resolve("cache"), List.of(), new Downloader(Map.of())),
             new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
@@ -88,12 +98,12 @@ class DatasetLoaderIT {
             FreeDiskCheck.of(folder, 0),
             view -> {},
             Clock.systemUTC());
-    Path images = IdxFixture.images(folder.resolve("images"), ITEMS, 1);
-    Path labels = IdxFixture.labels(folder.resolve("labels"), ITEMS);
+    Path images = IdxFixture.images(folder.resolve("images"), items, seed);
+    Path labels = IdxFixture.labels(folder.resolve("labels"), items);
     return datasets
         .add(
             new DatasetUpload(
-                "set",
+                name,
                 new DatasetUpload.Content.Idx(images, labels, null, null, ""),
                 UploadOptions.NONE,
                 false,
@@ -210,12 +220,13 @@ class DatasetLoaderIT {
   }
 
   @Test
-  void namesTheDamagedChunk() {
-    DatasetManifest manifest = catalog.manifest(id);
+  void namesTheDamagedChunk() throws IOException {
+    String own = ingest(folder, "damaged", 600, 2);
+    DatasetManifest manifest = catalog.manifest(own);
     String chunk = manifest.validation().chunks().get(0);
     stores.damage(chunk);
 
-    assertThatThrownBy(() -> source.load(id, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY))
+    assertThatThrownBy(() -> source.load(own, (chunks, total) -> {}, ChunkReadRetryPolicy.NO_RETRY))
         .isInstanceOf(CorruptDatasetException.class)
         .hasMessageContaining("Chunk 1 of the validation split")
         .hasMessageContaining(chunk);
