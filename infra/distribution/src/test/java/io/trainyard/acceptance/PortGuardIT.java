@@ -41,7 +41,9 @@ class PortGuardIT {
   static void start() {
     assumeTrue(OtherUser.isAvailable(), "acting as another user needs root and setpriv");
     cluster = TestCluster.sharedCluster();
-    cluster.succeed("worker", "remove", "worker-2");
+    if (cluster.services(ServiceKind.WORKER).size() > 1) {
+      cluster.succeed("worker", "remove", "worker-2");
+    }
   }
 
   @AfterAll
