@@ -45,6 +45,7 @@ class LargeStepsTest {
   @ParameterizedTest
   @CsvSource({"1, 0", "2, 2"})
   void localStepsGoOnUntilEnoughComputersHelp(int guests, int asked) {
+    run.settings = run.settings.withEpochs(6);
     Guest last = run.addGuests(guests).getLast();
     last.lend(false);
     run.at(START + 20, () -> last.lend(true));
@@ -104,6 +105,7 @@ class LargeStepsTest {
 
   @Test
   void theOwnerGoesOnAloneWhenAllAreLostAtOnce() {
+    run.settings = run.settings.withEpochs(8);
     List<Guest> guests = run.addGuests(5);
     run.at(START + 15, () -> guests.forEach(Guest::replaceProcess));
 
@@ -116,6 +118,7 @@ class LargeStepsTest {
   @ParameterizedTest
   @CsvSource({"NaN, its result contained NaN", "huge, its result changed the parameters"})
   void aFaultyGradientIsNeverAdded(String fault, String why) {
+    run.settings = run.settings.withEpochs(8);
     run.addGuests(5).getFirst().damage =
         Optional.of(envelope -> SharedFaultsTest.damaged(envelope, fault));
 
