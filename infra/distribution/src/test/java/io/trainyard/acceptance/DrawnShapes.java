@@ -13,9 +13,9 @@ import javax.imageio.ImageIO;
 final class DrawnShapes {
   private final Random random = new Random(11);
 
-  /** Writes 40 pictures: disc/0.png, square/1.png, and so on. */
-  Path folder(Path shapes) throws IOException {
-    for (int i = 0; i < 40; i++) {
+  /** Writes so many pictures: disc/0.png, square/1.png, and so on. */
+  Path folder(Path shapes, int count) throws IOException {
+    for (int i = 0; i < count; i++) {
       boolean round = i % 2 == 0;
       Path ofClass = Files.createDirectories(shapes.resolve(round ? "disc" : "square"));
       draw(ofClass.resolve(i + ".png"), round);

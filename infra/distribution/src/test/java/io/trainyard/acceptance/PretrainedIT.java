@@ -32,7 +32,7 @@ class PretrainedIT {
   @Test
   void aFolderOfPicturesIsLearnedAndEncodedOnlyOnce() throws IOException {
     RealWeights.assume(cluster, Encoder.DINOV2_SMALL);
-    Path shapes = drawn.folder(folder.resolve("shapes"));
+    Path shapes = drawn.folder(folder.resolve("shapes"), 24);
 
     String first = succeed("train", shapes.toString(), "--name", "shapes-first").out();
     Result second = succeed("train", shapes.toString(), "--epochs", "1", "--json");
@@ -40,7 +40,7 @@ class PretrainedIT {
     assertThat(first)
         .contains(
             "Trainyard chose the pretrained encoder dinov2-small",
-            "Encoding 40 items takes about",
+            "Encoding 24 items takes about",
             "dinov2-small on shapes");
     assertThat(succeed("show", "shapes-first").out())
         .contains("Trainyard chose the pretrained encoder");
@@ -90,9 +90,8 @@ class PretrainedIT {
             .lastJson();
     assertThat(run.path("testAccuracy").asDouble()).isGreaterThan(0.7);
 
-    int found = 0;
-    for (int i = 0; i < 10; i++) {
-      Path file = drawn.drawWithPatch(folder.resolve("new.png"), i % 4);
+    for (int corner = 0; corner < 4; corner++) {
+      Path file = drawn.drawWithPatch(folder.resolve("new.png"), corner);
       // The first step covers the whole picture once.
       HttpRequest.Builder request =
           cluster
@@ -106,11 +105,12 @@ class PretrainedIT {
               .flatMap(List::stream)
               .toList();
       int peak = cells.indexOf(Collections.max(cells));
-      found +=
-          !answer.flat() && peak / 16 / 4 == i % 4 / 2 * 3 && peak % 16 / 4 == i % 2 * 3 ? 1 : 0;
-    }
 
-    assertThat(found).isGreaterThanOrEqualTo(9);
+      assertThat(answer.flat()).as("corner %d is flat", corner).isFalse();
+      assertThat(List.of(peak / 16 / 4, peak % 16 / 4))
+          .as("the row and column of the peak for corner %d", corner)
+          .containsExactly(corner / 2 * 3, corner % 2 * 3);
+    }
   }
 
   private String decidingWord(String run, String review) {

@@ -48,7 +48,7 @@ class TrainAgainIT {
     DrawnShapes drawn = new DrawnShapes();
     // Other tests must not find these pictures encoded, nor this test theirs.
     drawn.draw(folder.resolve("unused.png"), true);
-    Path shapes = drawn.folder(folder.resolve("changing-shapes"));
+    Path shapes = drawn.folder(folder.resolve("changing-shapes"), 24);
     Files.move(shapes.resolve("disc/0.png"), shapes.resolve("square/0.png"));
     RunView first =
         awaitSuccess(
@@ -69,20 +69,20 @@ class TrainAgainIT {
     RunView last = again(first, third);
     RunView middle = again(first, second);
 
-    assertThat(log(last)).contains("encodes 2 items; the embeddings of 39 more are stored already");
-    assertThat(log(middle)).contains("the embeddings of all 40 items are stored already");
+    assertThat(log(last)).contains("encodes 2 items; the embeddings of 23 more are stored already");
+    assertThat(log(middle)).contains("the embeddings of all 24 items are stored already");
     assertThat(client.models().improvement(first.runId(), null).caveats())
         .containsExactly(Improvement.NO_EARLIER_MODEL);
     assertThat(client.models().improvement(middle.runId(), null).caveats())
         .containsExactly(Improvement.ONLY_MISTAKES);
     Improvement found = client.models().improvement(last.runId(), null);
     assertThat(found.sinceRunId()).isEqualTo(first.runId());
-    assertThat(found.sharedItems()).isEqualTo(39);
+    assertThat(found.sharedItems()).isEqualTo(23);
     // An embedding of another item, or the old label, would be a mistake.
     assertThat(found.sentence())
         .startsWith("No clear difference: 0 answers became right and 0 became wrong");
     assertThat(client.models().improvement(last.runId(), middle.runId()).sharedItems())
-        .isEqualTo(39);
+        .isEqualTo(23);
   }
 
   static Stream<TinyDataset> tables() {

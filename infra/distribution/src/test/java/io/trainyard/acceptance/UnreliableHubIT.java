@@ -58,7 +58,7 @@ class UnreliableHubIT {
   }
 
   private Path photosFromPhones() throws IOException {
-    Path photos = new DrawnShapes().folder(folder.resolve("photos"));
+    Path photos = new DrawnShapes().folder(folder.resolve("photos"), 40);
     for (int i = 0; i < 10; i++) {
       Path png = photos.resolve(i % 2 == 0 ? "disc" : "square").resolve(i + ".png");
       String heic = png.resolveSibling("IMG_" + i + ".HEIC").toString();
