@@ -61,12 +61,15 @@ class FineTuningIT {
   }
 
   @Test
-  void withoutAGainTheModelIsThatOfTheDefaultRun() throws IOException {
+  void withoutAGainTheModelIsThatOfTheDefaultRunAndCutTextsAreCounted() throws IOException {
+    Path table = Path.of(wordOrder(100));
+    String longText = "red blue" + " apple".repeat(300) + ",red\n";
+    Files.writeString(table, longText + "river " + longText, StandardOpenOption.APPEND);
     JsonNode frozen =
         cluster
             .succeed(
                 "train",
-                wordOrder(120),
+                table.toString(),
                 "--label",
                 "first",
                 "--column",
@@ -94,7 +97,8 @@ class FineTuningIT {
 
     assertThat(printed)
         .contains(
-            "this is the model with the frozen encoder", frozen.findValue("modelId").asText());
+            "this is the model with the frozen encoder", frozen.findValue("modelId").asText())
+        .contains("cut 2 of 102 texts to their first 256 tokens");
     assertThat(cluster.trainyard("continue", "no-gain", "--epochs", "1").err())
         .contains("kept the frozen encoder");
   }
@@ -112,15 +116,6 @@ class FineTuningIT {
     Path table = Files.write(folder.resolve(kind + ".csv"), rows);
 
     assertThat(fineTune(table.toString(), "--predict", kind)).contains("Fine-tuning has helped");
-  }
-
-  @Test
-  void theResultSaysHowManyTextsWereCut() throws IOException {
-    Path table = Path.of(wordOrder(100));
-    String longText = "red blue" + " apple".repeat(300) + ",red\n";
-    Files.writeString(table, longText + "river " + longText, StandardOpenOption.APPEND);
-
-    assertThat(fineTune(table.toString())).contains("cut 2 of 102 texts to their first 256 tokens");
   }
 
   private String fineTune(String table, String... options) {
