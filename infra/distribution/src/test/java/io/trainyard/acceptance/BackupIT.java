@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Does what docs/operate/backup.md tells an operator to do, with its own words. It leaves the shared
- * cluster with one worker, so it follows the classes that need two.
+ * Does what docs/operate/backup.md tells an operator to do, with its own words. It leaves the
+ * shared cluster with one worker, so it follows the classes that need two.
  */
 @OwnCluster(OwnCluster.SHARED)
 @ClassPosition(ClusterOrder.LAST - 1)

@@ -29,7 +29,8 @@ final class CommandRelay implements AutoCloseable {
     List<String> command = new ArrayList<>(launcher);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
-        List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
+        List.of(
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
     String program = System.getProperty("test.program");
     if (program != null) {
       command.add("-Dtest.program=" + program);
@@ -54,7 +55,8 @@ final class CommandRelay implements AutoCloseable {
     List<String> others = new ArrayList<>();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       if (line.startsWith(ANSWER)) {
-        return Json.read(line.substring(ANSWER.length()).getBytes(UTF_8), ShellCommand.Result.class);
+        return Json.read(
+            line.substring(ANSWER.length()).getBytes(UTF_8), ShellCommand.Result.class);
       }
       others.add(line);
     }

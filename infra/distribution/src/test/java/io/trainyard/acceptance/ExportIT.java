@@ -138,7 +138,8 @@ class ExportIT {
 
   private String predictPrice() {
     return TestCluster.json(
-            cluster.post("/api/v1/models/exported-prices/predict", Map.of("row", Map.of("area", 90))))
+            cluster.post(
+                "/api/v1/models/exported-prices/predict", Map.of("row", Map.of("area", 90))))
         .path("number")
         .toString();
   }

@@ -96,8 +96,7 @@ class FineTuningIT {
             .out();
 
     assertThat(printed)
-        .contains(
-            "this is the model with the frozen encoder", frozen.findValue("modelId").asText())
+        .contains("this is the model with the frozen encoder", frozen.findValue("modelId").asText())
         .contains("cut 2 of 102 texts to their first 256 tokens");
     assertThat(cluster.trainyard("continue", "no-gain", "--epochs", "1").err())
         .contains("kept the frozen encoder");

@@ -117,7 +117,15 @@ class ItemListIT {
             .collect(Collectors.joining("", "size,price\n", ""));
     Path table = Files.writeString(folder.resolve("listed-prices.csv"), rows);
     CLUSTER.succeed(
-        "train", table.toString(), "--label", "price", "--name", "priced", "--epochs", "3", "--yes");
+        "train",
+        table.toString(),
+        "--label",
+        "price",
+        "--name",
+        "priced",
+        "--epochs",
+        "3",
+        "--yes");
 
     ItemList page =
         CLIENT

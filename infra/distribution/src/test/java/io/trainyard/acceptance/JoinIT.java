@@ -84,7 +84,8 @@ class JoinIT {
         awaitLine(ranks, "resumed with 1: rank0.txt rank1.txt", sharing);
         succeed(joining, "leave");
         soon(() ->
-            assertThat(workersOf(sharing).findValuesAsText("workerId")).containsExactly("worker-1"));
+            assertThat(workersOf(sharing).findValuesAsText("workerId"))
+                .containsExactly("worker-1"));
         JsonNode open = succeed(sharing, "people", "--json").json().at("/invitations/0");
         assertThat(open.get("placesLeft").asInt()).isEqualTo(1);
         succeed(sharing, "people", "remove", "--invitation", open.get("id").asText());
@@ -109,7 +110,8 @@ class JoinIT {
     succeed(sharing, "people", "remove", "--computer", "desk");
 
     soon(() -> assertThat(computersOf(sharing)).doesNotContain("desk"));
-    soon(() -> assertThat(joining.trainyard("runs").err()).contains("is not a member of the cluster"));
+    soon(() ->
+        assertThat(joining.trainyard("runs").err()).contains("is not a member of the cluster"));
     soon(() -> assertThat(succeed(joining, "status").out()).contains("or has removed this one"));
     JsonNode people = succeed(sharing, "people", "--json").json();
     assertThat(people.get("computers")).isEmpty();
@@ -148,11 +150,7 @@ class JoinIT {
 
   /** A command can answer before the other services have heard of a change. */
   private static void soon(ThrowingRunnable assertion) {
-    await()
-        .atMost(MINUTES)
-        .pollDelay(Duration.ZERO)
-        .pollInterval(POLL)
-        .untilAsserted(assertion);
+    await().atMost(MINUTES).pollDelay(Duration.ZERO).pollInterval(POLL).untilAsserted(assertion);
   }
 
   private static void awaitLine(String run, String text, Computer sharing) {

@@ -25,7 +25,8 @@ class LoopIT {
   private final ToyPhotos photos = new ToyPhotos();
 
   @Test
-  void twoCorrectedLabelsAndTenMorePhotos() throws IOException, InterruptedException, TimeoutException {
+  void twoCorrectedLabelsAndTenMorePhotos()
+      throws IOException, InterruptedException, TimeoutException {
     for (int i = 0; i < 15; i++) {
       // The first photo of each folder belongs into the other.
       photos.write(folder.resolve("toys/ball/" + i + ".png"), /* round= */ i != 0);

@@ -87,6 +87,13 @@ public record Resumption(
 
   Resumption withoutEarlier() {
     return new Resumption(
-        afterAttempt, addedArguments, sequence, steps, tookMillis, List.of(), List.of(), lostWorker);
+        afterAttempt,
+        addedArguments,
+        sequence,
+        steps,
+        tookMillis,
+        List.of(),
+        List.of(),
+        lostWorker);
   }
 }

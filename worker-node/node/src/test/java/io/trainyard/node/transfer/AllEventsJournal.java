@@ -190,7 +190,8 @@ public final class AllEventsJournal {
             "script",
             (ScriptRunSpec) RunScenario.script("script", null).spec(),
             List.of(new ScriptFile("weights.pt", "f".repeat(64), 100, null)),
-            new Resumption(1, 0, 1, new Resumption.Steps(-1, 7), 900, List.of(), List.of("key"), "w"),
+            new Resumption(
+                1, 0, 1, new Resumption.Steps(-1, 7), 900, List.of(), List.of("key"), "w"),
             List.of()),
         RunScenario.end("script", RunState.SUCCEEDED, 0));
   }

@@ -91,7 +91,8 @@ class CallerTest {
     RunScenario scenario = new RunScenario();
     Owner desk = scenario.worker("desk-worker-1");
     Owner laptop = scenario.worker("laptop-worker-1");
-    var resumption = new Resumption(1, 0, 0, new Resumption.Steps(-1, -1), 0, List.of(), List.of(), null);
+    var resumption =
+        new Resumption(1, 0, 0, new Resumption.Steps(-1, -1), 0, List.of(), List.of(), null);
     scenario
         .script("script", "bob", 0)
         .opened("script", 1)

@@ -33,8 +33,8 @@ public final class CassandraTables {
   }
 
   /**
-   * Skips the tables without rows, because each truncation writes to the disk. Only for tables whose
-   * deletions bear the real time: a deletion in the future would hide the next test's rows.
+   * Skips the tables without rows, because each truncation writes to the disk. Only for tables
+   * whose deletions bear the real time: a deletion in the future would hide the next test's rows.
    */
   static void truncateIfUsed(CassandraSession session, String... tables) {
     for (String table : tables) {

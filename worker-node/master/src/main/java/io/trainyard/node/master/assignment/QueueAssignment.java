@@ -146,7 +146,8 @@ final class QueueAssignment {
   private static Optional<String> failedWorker(Run run) {
     return run.lastAttempt()
         .filter(last -> FAILED_OUTCOMES.contains(last.outcome()))
-        .flatMap(last -> last.workers().size() == 1
+        .flatMap(last ->
+            last.workers().size() == 1
                 ? Optional.of(last.worker())
                 : Optional.ofNullable(run.resumed()).map(Resumption::lostWorker));
   }
