@@ -71,14 +71,6 @@ public final class TestCluster implements AutoCloseable {
     return shared;
   }
 
-  /** Replaces the shared embedded mode by an empty one, for a test that reads all its runs. */
-  static synchronized TestCluster emptyShared() {
-    if (shared != null) {
-      shared.close();
-    }
-    return shared();
-  }
-
   /**
    * A second embedded mode for tests that invite people, since people change what the host sees.
    * Each test invites its people under names of its own.
