@@ -28,7 +28,7 @@ SOURCE = f"""
                 time.sleep(max(0, start + step / {RATE} - time.monotonic()))
                 run.log({{"loss": number + step / 4096}}, step)
 
-    # Forking saves importing pandas for each script.
+    # Forking saves starting Python and importing the client for each script.
     for number in range({SCRIPTS}):
         multiprocessing.get_context("fork").Process(target=train, args=[number]).start()
     """

@@ -60,7 +60,7 @@ def name_of(case):
 def ended(cluster, tmp_path_factory):
     """The exit codes by the names of the runs, and the errors of all scripts.
 
-    Forking saves importing pandas for each case. A case stays at the top level of its process,
+    Forking saves starting Python for each case. A case stays at the top level of its process,
     because the client looks at the frames to tell whether Python exits.
     """
     sources = {}
