@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,11 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An operator interrupts a backup, and ends the sharing of a cluster. */
+/** Does what docs/operate/backup.md tells an operator to do, with its own words. */
 @OwnCluster
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperatorRecipesIT {
+  private static final Path PAGE = Path.of("../../docs/operate/backup.md");
   private static final Map<String, String> PORTS = Map.of("TRAINYARD_PORTS", "any");
   private static final String DATASET = TinyDataset.TABLE.name();
 
@@ -39,6 +41,21 @@ class OperatorRecipesIT {
   @AfterAll
   void stop() {
     cluster.close();
+  }
+
+  @Test
+  void theRestoreBringsBackWhatTheBackupSaved(@TempDir Path folder) throws IOException {
+    String file = folder.resolve("backup.zip").toString();
+    assertThat(Files.readString(PAGE)).contains("trainyard backup FILE", "trainyard restore FILE");
+
+    assertThat(cluster.succeed("backup", file).out()).startsWith("Backing up ");
+    cluster.succeed("dataset", "rm", DATASET);
+    assertThat(cluster.succeed("dataset", "list").out()).doesNotContain(DATASET);
+    cluster.succeed("restore", file, "--yes");
+
+    assertThat(cluster.succeed("dataset", "list").out()).contains(DATASET);
+    assertThat(cluster.succeed("storage", "--json").json().at("/bytes/DATASETS").asLong())
+        .isPositive();
   }
 
   @ParameterizedTest
@@ -83,6 +100,19 @@ class OperatorRecipesIT {
     }
     backup.waitFor();
     return Files.readString(log);
+  }
+
+  @Test
+  void theUpgradeOfAnArchiveOnlyStopsAndStarts() throws IOException {
+    String row =
+        Files.readAllLines(PAGE).stream()
+            .filter(line -> line.startsWith("| archive |"))
+            .findFirst()
+            .orElseThrow();
+    List<String> commands =
+        Pattern.compile("`(.*?)`").matcher(row).results().map(found -> found.group(1)).toList();
+
+    assertThat(commands).containsExactly("trainyard down", "trainyard start");
   }
 
   @Test

@@ -41,9 +41,7 @@ class PortGuardIT {
   static void start() {
     assumeTrue(OtherUser.isAvailable(), "acting as another user needs root and setpriv");
     cluster = TestCluster.sharedCluster();
-    if (cluster.services(ServiceKind.WORKER).size() > 1) {
-      cluster.succeed("worker", "remove", "worker-2");
-    }
+    cluster.succeed("worker", "remove", "worker-2");
   }
 
   @AfterAll
