@@ -1,4 +1,4 @@
-"""Twelve scripts log while the master is killed. `--running` tests a cluster in the same way."""
+"""Thirty scripts log while the master is killed. `--running` tests a cluster in the same way."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from scripts import logged, until
 
 from trainyard import local
 
-SCRIPTS, RATE, SECONDS = 12, 100, 12
+SCRIPTS, RATE, SECONDS = 30, 100, 12
 TAG = uuid.uuid4().hex
 SOURCE = f"""
     import multiprocessing, time

@@ -109,6 +109,7 @@ class JoinIT {
 
     succeed(sharing, "people", "remove", "--computer", "desk");
 
+    assertThat(joining.trainyard("runs").exitCode()).as("is refused at once").isNotZero();
     soon(() -> assertThat(computersOf(sharing)).doesNotContain("desk"));
     soon(() ->
         assertThat(joining.trainyard("runs").err()).contains("is not a member of the cluster"));

@@ -88,14 +88,14 @@ class TextFormatsTest {
   @Test
   void aTableWithManyRowsIsFormatted() {
     Table table = new Table("~COLUMN", "USE", "~VALUES");
-    IntStream.range(0, 100_000).forEach(i -> table.row("column " + i, "number", "0.5 to " + i));
+    IntStream.range(0, 300_000).forEach(i -> table.row("column " + i, "number", "0.5 to " + i));
 
-    // Work that grows with the square of the rows would visit 30 billion cells.
+    // Work that grows with the square of the rows would take hours.
     List<String> lines =
         assertTimeoutPreemptively(
             Duration.ofMinutes(3), () -> table.fitted(80, "...").lines(new Style(false)));
 
-    assertThat(lines).hasSize(100_001);
-    assertThat(lines.get(100_000)).isEqualTo("column 99999  number  0.5 to 99999");
+    assertThat(lines).hasSize(300_001);
+    assertThat(lines.get(300_000)).isEqualTo("column 299999  number  0.5 to 299999");
   }
 }

@@ -72,7 +72,7 @@ class PublishersCodeIT {
     ItemShape shape = ItemShape.of(rows, columns, channels);
     List<ItemContent> items = new ArrayList<>();
     List<String> files = new ArrayList<>();
-    for (int seed = 0; seed < (TIMED ? 8 : 3); seed++) {
+    for (int seed = 0; seed < 8; seed++) {
       items.add(SampleItems.pictureItem(shape, seed));
       files.add(png(shape, seed));
     }
