@@ -22,11 +22,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.pollinterval.PollInterval;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,10 @@ public final class TestCluster implements AutoCloseable {
 
   /** The position of the classes that use {@link #sharedWithPeople}, whose idle worker ends. */
   static final int WITH_PEOPLE = ClusterOrder.LAST - 1;
+
+  /** For a state that stays. A long wait must not take the processor from what it waits for. */
+  public static final PollInterval EVER_SLOWER =
+      (count, _) -> Duration.ofMillis(Math.min(50L * count, 1000));
 
   private static final Path ROOT = Path.of("").toAbsolutePath();
 
@@ -309,7 +315,9 @@ public final class TestCluster implements AutoCloseable {
   /** Returns the view of the run when it has succeeded. */
   JsonNode awaitSuccess(String run) {
     JsonNode ended =
-        await().until(() -> getJson("/api/v1/runs/" + run), view -> view.has("endedAt"));
+        await()
+            .pollInterval(EVER_SLOWER)
+            .until(() -> getJson("/api/v1/runs/" + run), view -> view.has("endedAt"));
     assertThat(ended.path("state").asText()).as(ended.toString()).isEqualTo("SUCCEEDED");
     return ended;
   }
