@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests to the supervisor of a home folder, if one runs. A request that changes something
- * blocks for at most five seconds. A request for the status is repeated while the supervisor lives
- * but does not answer, as may happen on a busy computer. Thread-safe.
+ * Sends requests to the supervisor of a home folder, if one runs. On a busy computer, it may answer
+ * late. A request for the status is then repeated. One that changes the cluster must not be
+ * repeated, so it waits for up to a minute instead. Thread-safe.
  */
 public final class SupervisorClient {
 
@@ -87,7 +87,15 @@ public final class SupervisorClient {
 
   private Answer change(String method, String path) throws IOException {
     String notRunning = "No local cluster is running; start one with `trainyard start`.";
-    return send(method, path, timeout).orElseThrow(() -> new LocalClusterException(notRunning));
+    try {
+      return send(method, path, timeout.multipliedBy(WATCH_ATTEMPTS))
+          .orElseThrow(() -> new LocalClusterException(notRunning));
+    } catch (SocketTimeoutException e) {
+      throw new LocalClusterException(
+          "The supervisor did not answer, but may still do what you asked; check with"
+              + " `trainyard status` when this computer is less busy.",
+          e);
+    }
   }
 
   public Optional<ProcessHandle> process() throws IOException {

@@ -106,6 +106,17 @@ class SupervisorClientTest {
   }
 
   @Test
+  void explainsThatAChangeWithoutAnAnswerMayStillHappen() throws Exception {
+    try (ServerSocket supervisor = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
+      TrainyardHome home = homeWithSupervisorAt(supervisor.getLocalPort());
+
+      assertThatThrownBy(new SupervisorClient(home, Duration.ofMillis(50))::share)
+          .isInstanceOf(LocalClusterException.class)
+          .hasMessageContainingAll("may still do", "trainyard status");
+    }
+  }
+
+  @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the local cluster does not run there")
   void aShutdownEndsASupervisorThatDoesNotAnswer() throws Exception {
     Process supervisor = new ProcessBuilder("sleep", "600").start();
