@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class TelemetryArchiver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TelemetryArchiver.class);
   private static final Duration SHORT_POLL = Duration.ofMillis(25);
-  private static final int SHORT_POLLS = 20;
+  private static final Duration LONG_POLL = Duration.ofMillis(500);
   private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(30);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -53,6 +53,7 @@ public final class TelemetryArchiver implements AutoCloseable {
   private static final int MAX_PENDING_POLLS = 10;
 
   private final LogReader reader;
+  private final WakeablePoll poll;
   private final HistorySink sink;
   private final Predicate<String> removed;
   private final TelemetryDecoder decoder;
@@ -77,6 +78,7 @@ public final class TelemetryArchiver implements AutoCloseable {
       MeterRegistry meters) {
     // With the pending records, a poll gives as many as fit into the time limit of a write.
     this.reader = log.groupReader("history", RecordLog.HISTORY_GROUP, HistorySink.MAX_BATCH / 2);
+    this.poll = new WakeablePoll(reader);
     this.sink = sink;
     this.removed = removed;
     this.decoder =
@@ -96,11 +98,16 @@ public final class TelemetryArchiver implements AutoCloseable {
    * log is unavailable. Never completes while the history is unavailable or after {@link #close}.
    */
   public CompletableFuture<Void> whenStored(Collection<String> runIds) {
-    return waiters.whenStored(runIds);
+    return hurry(waiters.whenStored(runIds));
   }
 
   public CompletableFuture<Void> whenAllStored() {
-    return waiters.whenStored(Set.copyOf(PARTITIONS));
+    return hurry(waiters.whenStored(Set.copyOf(PARTITIONS)));
+  }
+
+  private CompletableFuture<Void> hurry(CompletableFuture<Void> stored) {
+    poll.wake();
+    return stored;
   }
 
   /**
@@ -128,7 +135,8 @@ public final class TelemetryArchiver implements AutoCloseable {
     reader.assign(PARTITIONS);
     while (!isClosed()) {
       try {
-        if (gather(poll()) || !waiters.isEmpty()) {
+        if (gather(poll.poll(() -> waiters.isEmpty() ? LONG_POLL : SHORT_POLL))
+            || !waiters.isEmpty()) {
           storePending();
         }
       } catch (LogException.Interrupted e) {
@@ -140,15 +148,6 @@ public final class TelemetryArchiver implements AutoCloseable {
       }
     }
     reader.close();
-  }
-
-  /** Waits half a second for records, but in short parts, because requests wait for the history. */
-  private List<LogRecord> poll() {
-    List<LogRecord> polled = reader.poll(SHORT_POLL);
-    for (int i = 1; i < SHORT_POLLS && polled.isEmpty() && waiters.isEmpty(); i++) {
-      polled = reader.poll(SHORT_POLL);
-    }
-    return polled;
   }
 
   /**

@@ -76,6 +76,26 @@ class TelemetryArchiverIT {
         .containsExactlyElementsOf(LongStream.rangeClosed(1, 2_000).boxed().toList());
   }
 
+  @Test
+  void requestsThatWakeItAtAnyMomentLoseNoRecord() throws Exception {
+    InMemoryHistory history = new InMemoryHistory();
+    SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    RecordLog log = stores.emptyLog();
+    try (TelemetrySender telemetry = new TelemetrySender(log, meters);
+        TelemetryArchiver archiver = projector(log, history, meters)) {
+      archiver.start();
+      for (int sent = 1; sent <= 20; sent++) {
+        CompletableFuture<Void> earlier = archiver.whenAllStored();
+        sendTelemetry(telemetry, sent, sent);
+
+        CompletableFuture.allOf(earlier, archiver.whenStored(List.of("run")))
+            .get(SOON.toSeconds(), TimeUnit.SECONDS);
+
+        assertThat(history.size()).isEqualTo(2 * sent);
+      }
+    }
+  }
+
   private static long committed(RecordLog log) {
     return log.bookmarks(RecordLog.HISTORY_GROUP).join().values().stream().reduce(0L, Long::sum);
   }
