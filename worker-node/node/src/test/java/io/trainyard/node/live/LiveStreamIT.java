@@ -94,7 +94,10 @@ class LiveStreamIT extends LiveStreamClients {
         assertThat(fixture.telemetry.flush(SOON)).isTrue();
       }
     }
-    await().atMost(SOON).until(() -> good.stream().allMatch(c -> c.named(null).size() == lines));
+    await()
+        .atMost(SOON)
+        .until(
+            () -> good.stream().allMatch(c -> c.size() >= lines && c.named(null).size() == lines));
 
     good.forEach(c -> assertThat(sequences(c, null)).containsExactlyElementsOf(upTo(lines)));
     assertThat(stalled.brokenOff.get(SOON.toSeconds(), TimeUnit.SECONDS)).contains("read nothing");
