@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import functools
 import importlib
+import io
 import os
+import sys
 from types import ModuleType
 from typing import Any
 
@@ -26,6 +28,15 @@ _CONNECTORS = {
 def install() -> None:
     imports.listen(["torch"], lambda _: importlib.import_module(".joining", __name__).attach())
     imports.listen(_CONNECTORS, _give_places_to_lightning)
+    if os.environ.get("LOCAL_WORLD_SIZE", "1") != "1":
+        _write_whole_lines()
+
+
+def _write_whole_lines() -> None:
+    """Unbuffered, `print` writes a line in pieces, and another rank's line can land among them."""
+    for stream in (sys.__stdout__, sys.__stderr__):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(line_buffering=True, write_through=False)
 
 
 def _give_places_to_lightning(module: ModuleType) -> None:

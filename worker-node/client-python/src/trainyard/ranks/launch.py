@@ -7,20 +7,15 @@ has ended.
 from __future__ import annotations
 
 import ctypes
-import io
 import os
 import queue
 import signal
 import subprocess
 import sys
 import threading
-from collections.abc import Iterator
 from typing import IO
 
 from . import link
-
-_LONGEST_LINE = 64_000
-_WRITING = threading.Lock()
 
 
 def main() -> int:
@@ -45,8 +40,7 @@ def main() -> int:
 
 def _run(rank: int, local: int, ends: queue.Queue[tuple[int, int]]) -> None:
     place = {"RANK": str(rank), "ROLE_RANK": str(rank), "LOCAL_RANK": str(local)}
-    # Python writes a line in pieces, between which the line of another rank could land.
-    pipe = subprocess.PIPE if os.environ["LOCAL_WORLD_SIZE"] != "1" else None
+    pipe = subprocess.PIPE if local else None
     try:
         process = subprocess.Popen(sys.argv[1:], env=os.environ | place, stdout=pipe, stderr=pipe)
     except OSError as error:
@@ -54,11 +48,9 @@ def _run(rank: int, local: int, ends: queue.Queue[tuple[int, int]]) -> None:
         ends.put((rank, 127))
         return
     copies = [
-        threading.Thread(
-            target=_copy, args=[_named(rank, out) if local else _unchanged(out), to], daemon=True
-        )
-        for out, to in ((process.stdout, 1), (process.stderr, 2))
-        if out
+        threading.Thread(target=_copy, args=[f"[rank{rank}]: ".encode(), lines, to], daemon=True)
+        for lines, to in ((process.stdout, 1), (process.stderr, 2))
+        if lines
     ]
     for copy in copies:
         copy.start()
@@ -71,25 +63,11 @@ def _run(rank: int, local: int, ends: queue.Queue[tuple[int, int]]) -> None:
     ends.put((rank, code))
 
 
-def _unchanged(output: IO[bytes]) -> Iterator[bytes]:
-    """Yields each line and each state of a progress bar. Latin-1 keeps all bytes as they are."""
-    with io.TextIOWrapper(output, "latin-1", newline="") as text:
-        while line := text.readline(_LONGEST_LINE):
-            yield (line if line.endswith(("\r", "\n")) else line + "\n").encode("latin-1")
-
-
-def _named(rank: int, output: IO[bytes]) -> Iterator[bytes]:
-    prefix = f"[rank{rank}]: ".encode()
-    while line := output.readline(_LONGEST_LINE):
+def _copy(prefix: bytes, lines: IO[bytes], descriptor: int) -> None:
+    while line := lines.readline(64_000):
         # Of a progress bar, only its last state is kept.
         text = line.rstrip(b"\r\n").rpartition(b"\r")[2]
-        yield (text if text.startswith(prefix.strip()) else prefix + text) + b"\n"
-
-
-def _copy(lines: Iterator[bytes], descriptor: int) -> None:
-    for line in lines:
-        with _WRITING:
-            os.write(descriptor, line)
+        os.write(descriptor, (text if text.startswith(prefix.strip()) else prefix + text) + b"\n")
 
 
 if __name__ == "__main__":
