@@ -18,8 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests to the supervisor of a home folder, if one runs. On a busy computer, it may answer
- * late. A request for the status is then repeated. One that changes the cluster must not be
- * repeated, so it waits for up to a minute instead. Thread-safe.
+ * late. A request for the status is then repeated. One that changes the workers or the sharing must
+ * not be repeated, so it waits for up to a minute instead. {@link #down} waits for five seconds.
+ * Thread-safe.
  */
 public final class SupervisorClient {
 
@@ -28,6 +29,8 @@ public final class SupervisorClient {
 
   /** Each attempt takes five seconds, so all take one minute. */
   private static final int WATCH_ATTEMPTS = 12;
+
+  private static final int TIMEOUTS_FOR_A_CHANGE = 12;
 
   private final TrainyardHome home;
   private final Duration timeout;
@@ -88,7 +91,7 @@ public final class SupervisorClient {
   private Answer change(String method, String path) throws IOException {
     String notRunning = "No local cluster is running; start one with `trainyard start`.";
     try {
-      return send(method, path, timeout.multipliedBy(WATCH_ATTEMPTS))
+      return send(method, path, timeout.multipliedBy(TIMEOUTS_FOR_A_CHANGE))
           .orElseThrow(() -> new LocalClusterException(notRunning));
     } catch (SocketTimeoutException e) {
       throw new LocalClusterException(

@@ -21,7 +21,7 @@ final class WakeablePoll {
     this.reader = reader;
   }
 
-  /** The timeout is asked for when {@link #wake} already works, so that no reason is missed. */
+  /** Reads the timeout after enabling {@link #wake}, so that no waiting request is missed. */
   List<LogRecord> poll(Supplier<Duration> timeout) {
     List<LogRecord> records = new ArrayList<>();
     begin();
